@@ -22,6 +22,7 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(MeshMap))]
 [JsonSerializable(typeof(RegionHistory))]
 [JsonSerializable(typeof(Plan))]
+[JsonSerializable(typeof(Clocks))]
 [JsonSerializable(typeof(IReadOnlyList<Part>))]
 [JsonSerializable(typeof(IReadOnlyList<Forfeit>))]
 [JsonSerializable(typeof(CapacityPlan))]

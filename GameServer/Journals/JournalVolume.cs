@@ -13,8 +13,13 @@ internal sealed partial class JournalVolume(ServerIdentity identity, IOptions<Jo
 {
     private readonly string? _path = string.IsNullOrWhiteSpace(options.Value.Folder) ? null : Path.Combine(options.Value.Folder, "incarnations");
 
-    /// <summary>Whether that incarnation's journal is here. True on a server that keeps no journal. Throws what the disk throws.</summary>
-    public bool Hosted(Guid incarnation) => _path is null || (File.Exists(_path) && File.ReadLines(_path).Contains(incarnation.ToString()));
+    /// <summary>
+    /// Whether that incarnation's journal is here. A server without a folder knows only that it has written none itself, because its last
+    /// run may have had one. Throws what the disk throws.
+    /// </summary>
+    public bool Hosted(Guid incarnation) => _path is null
+        ? incarnation == identity.Incarnation
+        : File.Exists(_path) && File.ReadLines(_path).Contains(incarnation.ToString());
 
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken)

@@ -65,6 +65,7 @@ internal partial class ServerNode(
         Invariant.Holds(now >= _now, "the lease clock never goes back");
         _now = now;
         _nextStep = now + CalmInterval;
+        CountWorldTime();
         while (_awaited is [var oldest, ..] && IsDue(oldest.SentAt + (long)Patience.TotalMicroseconds))
         {
             _awaited.RemoveAt(0);

@@ -58,6 +58,9 @@ internal sealed class CheckpointTables(NpgsqlConnection connection, Cancellation
         var (region, epoch, number) = ((long)save.Region.Packed, (long)save.Epoch, (long)save.Number);
         var body = HeldCheckpointFormat.Write(save);
         var isSplit = body.Length > PartBytesMax;
+
+        // The body has no gaps, and another server may commit it.
+        await MarkGapsAsync(save);
         await using var command = connection.Command(CheckpointsSql.Hold, region, epoch, number, server, incarnation, isSplit ? [] : body);
         command.CommandTimeout += (int)ExtraTime(save).TotalSeconds;
         if (await command.ExecuteNonQueryAsync(cancellation) == 0 || !isSplit)
@@ -72,6 +75,7 @@ internal sealed class CheckpointTables(NpgsqlConnection connection, Cancellation
 
     public async Task<IReadOnlyList<PlayerId>> WriteAsync(IReadOnlyList<Checkpoint> group)
     {
+        await MarkGapsAsync(group[0].Save);
         await using var batch = new NpgsqlBatch(connection)
         {
             Timeout = connection.CommandTimeout + (int)group.Sum(member => ExtraTime(member.Save).TotalSeconds),
@@ -86,6 +90,16 @@ internal sealed class CheckpointTables(NpgsqlConnection connection, Cancellation
             Add(batch, member);
         await batch.ExecuteNonQueryAsync(cancellation);
         return [.. players.Where((player, i) => ReferenceEquals(player.Of, group[0]) && batch.BatchCommands[i].RecordsAffected == 0).Select(p => p.Row.Player)];
+    }
+
+    private async Task MarkGapsAsync(SaveRegion save)
+    {
+        foreach (var gap in save.Gaps)
+        {
+            await using var command = connection.Command(
+                CheckpointsSql.MarkGap, (long)save.Region.Packed, (long)gap.Region.Packed, (long)gap.Epoch, (long)gap.Number);
+            await command.ExecuteNonQueryAsync(cancellation);
+        }
     }
 
     private static void Add(NpgsqlBatch batch, Checkpoint checkpoint)

@@ -42,7 +42,10 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
             batch.BatchCommands.Add(Commands.ForBatch(PlayersSql.PlacesAmong, Ids(request.Sought)));
 
         if (request.Deadlines is { } page)
-            batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DueCells, page.DueBy, page.AfterKey, DeadlinePage.CellsMax));
+        {
+            batch.BatchCommands.Add(
+                Commands.ForBatch(CheckpointsSql.DueCells, page.DueBy, page.ExpiredBy, page.AfterKey, DeadlinePage.CellsMax));
+        }
 
         if (request.Subscribed is [_, ..] copies)
         {

@@ -43,12 +43,13 @@ internal static class RegionTable
         var there = save.Entities.Where(entity => entity.State is not null).ToArray();
         if (there.Length > 0)
         {
+            var deadlines = Array.ConvertAll(there, StoredRows.WakeTimeOf);
             batch.BatchCommands.Add(Commands.ForBatch(
                 CheckpointsSql.InsertBodiesWithDeadlines,
                 there.Select(entity => (long)entity.Cell.Packed).ToArray(), there.Select(entity => (long)entity.Id).ToArray(),
                 there.Select(entity => entity.State!).ToArray(),
                 there.Select(entity => entity.DroppedBy.IsNone ? null : (long?)entity.DroppedBy.Value).ToArray(),
-                there.Select(StoredRows.DueAt).ToArray()));
+                deadlines.Select(deadline => deadline.DueAt).ToArray(), deadlines.Select(deadline => deadline.ExpiresAt).ToArray()));
         }
     }
 
@@ -97,7 +98,7 @@ internal static class RegionTable
         new((ulong)row.GetInt64(0), row.GetFieldValue<byte[]>(1), RegionId.TryUnpack((ulong)row.GetInt64(2), out var cell) ? cell : default)
         {
             DroppedBy = new PlayerId((ulong)row.GetInt64(3)),
-            DueAt = row.IsDBNull(4) ? null : row.GetInt64(4),
+            WakeTime = new(row.GetFieldValue<long?>(4), row.GetFieldValue<long?>(5)),
         };
 
     private static ChunkEdits Chunk(NpgsqlDataReader row)

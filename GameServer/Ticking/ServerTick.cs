@@ -39,8 +39,9 @@ internal sealed class ServerTick(
         governor.Step(Math.Max(meter.Busy, connections.SenderBusy), simulation.PlayerCount);
         simulation.SnapshotInterval = governor.SnapshotInterval;
         simulation.Overload = governor.Overload;
-        var (date, unsettled) = node.WorldTime(nowMicroseconds);
-        simulation.World.UnsettledTime = unsettled;
+        var (date, downtime, lag) = node.WorldTime(nowMicroseconds);
+        simulation.World.Downtime = downtime;
+        simulation.World.Lag = lag;
         simulation.World.Builds = node.Builds;
         simulation.Step(nowMicroseconds, date);
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);

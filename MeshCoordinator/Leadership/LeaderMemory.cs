@@ -17,7 +17,7 @@ internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, Plannin
 
     public ClockVote Clock { get; } = new();
 
-    public WorldClock WorldClock { get; } = new(planning.DowntimeCountsAfter);
+    public WorldClock WorldClock { get; } = new();
 
     public LeaseBook Leases { get; } = new(electedAt);
 

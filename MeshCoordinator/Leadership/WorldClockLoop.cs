@@ -17,7 +17,6 @@ internal sealed partial class WorldClockLoop(
     private readonly Pulse _pulse = new();
     private TimeSpan? _savedAt;
     private TimeSpan _offset;
-    private TimeSpan _unsettled;
 
     /// <summary>Whether the row has to be read, and what is to be saved now, if anything.</summary>
     public (bool Reads, WorldTime? Saves) Next()
@@ -30,12 +29,12 @@ internal sealed partial class WorldClockLoop(
             if (time is null || now - _savedAt < BetweenSaves)
                 return;
 
-            Report(memory.WorldClock.Offset, time.Value.Unsettled);
+            Report(memory.WorldClock);
             next.Saves = time;
             _savedAt = now;
         });
         if (!leads)
-            _offset = _unsettled = TimeSpan.Zero;
+            _offset = TimeSpan.Zero;
         return next;
     }
 
@@ -46,9 +45,7 @@ internal sealed partial class WorldClockLoop(
         var meter = meters.Create(MeshMetrics.MeterName);
         meter.CreateObservableGauge(
             "world_clock_offset_seconds", () => _offset.TotalSeconds,
-            description: "How far the mesh's time is ahead of the world's, by which things expire.");
-        meter.CreateObservableGauge(
-            "world_clock_unsettled_seconds", () => _unsettled.TotalSeconds, description: "Downtime that expires nothing yet.");
+            description: "How far the mesh's time is ahead of the world's, by which timers fire.");
         log.Changed += _pulse.Beat;
         try
         {
@@ -74,7 +71,7 @@ internal sealed partial class WorldClockLoop(
             if (reads)
                 Learn(await store.ReadAsync(cancellation));
             if (saves is { } time)
-                await store.SaveAsync(time, cancellation);
+                await store.SaveAsync(time, time.Now + _offset, cancellation);
             return true;
         }
         catch (Exception problem) when (FenceStore.IsUnreachable(problem, cancellation))
@@ -84,26 +81,35 @@ internal sealed partial class WorldClockLoop(
         }
     }
 
-    private void Report(TimeSpan offset, TimeSpan unsettled)
+    private void Report(WorldClock clock)
     {
-        if ((offset - _offset).Duration() > WorldClock.Tolerance)
-            Log.Jumped(logger, (offset - _offset).TotalSeconds, offset.TotalSeconds);
-        if ((unsettled - _unsettled).Duration() > WorldClock.Tolerance)
-            Log.Downtime(logger, unsettled.TotalSeconds, _unsettled.TotalSeconds);
-        _offset = offset;
-        _unsettled = unsettled;
+        if ((clock.Offset - _offset).Duration() > WorldClock.Tolerance)
+        {
+            if (clock.NeedsConfirmation)
+                Log.Unconfirmed(logger, clock.Offset.TotalDays);
+            else if (clock.Offset.Duration() > WorldClock.Tolerance)
+                Log.Differs(logger, clock.Offset.TotalSeconds);
+            else
+                Log.Agrees(logger);
+        }
+
+        _offset = clock.Offset;
     }
 
     private static partial class Log
     {
         [LoggerMessage(3155, LogLevel.Warning,
-            "The machines' time of day has jumped by {Jump:+0;-0} s, and the world's time has not. The machines are now " +
-            "{Offset:+0;-0;0} s ahead of it. See WorldClockOff in the runbook.")]
-        public static partial void Jumped(ILogger logger, double jump, double offset);
+            "The machines' time of day is {Offset:+0;-0} s ahead of the world's time, which follows slowly. " +
+            "If their clocks are right, run 'ops clock confirm'.")]
+        public static partial void Differs(ILogger logger, double offset);
 
-        [LoggerMessage(3156, LogLevel.Information,
-            "{Seconds:0} s of downtime expire nothing until Planning:DowntimeCountsAfter has passed; before, it was {Before:0} s.")]
-        public static partial void Downtime(ILogger logger, double seconds, double before);
+        [LoggerMessage(3158, LogLevel.Warning,
+            "The machines' time of day is {Days:+0.0;-0.0} days ahead of the world's time, which goes on from where it stopped. " +
+            "If their clocks are right, run 'ops clock confirm'.")]
+        public static partial void Unconfirmed(ILogger logger, double days);
+
+        [LoggerMessage(3159, LogLevel.Information, "The world's time agrees with the machines' time of day again.")]
+        public static partial void Agrees(ILogger logger);
 
         [LoggerMessage(3157, LogLevel.Debug, "Cannot read or save the world's time: {Problem}")]
         public static partial void Unreachable(ILogger logger, string problem);

@@ -45,5 +45,6 @@ internal static class OperationsSetup
         mesh.MapRegions();
         mesh.MapBalancing();
         mesh.MapIsolations();
+        mesh.MapClock();
     }
 }

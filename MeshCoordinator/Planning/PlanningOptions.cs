@@ -26,12 +26,6 @@ internal sealed class PlanningOptions
     /// <summary>Whether servers and builds that crash, flap or are slow lose their regions.</summary>
     public bool ExcludeServers { get; set; } = true;
 
-    /// <summary>
-    /// After a start, the time for which the world was off expires nothing for this long, so that wrong clocks can be corrected.
-    /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
-    public TimeSpan DowntimeCountsAfter { get; set; } = TimeSpan.FromMinutes(5);
-
     /// <summary>Regions that are active at once; wishes for more are not granted.</summary>
     [Range(8, MeshLimits.RegionsMax)]
     public int RegionsMax { get; set; } = 512;

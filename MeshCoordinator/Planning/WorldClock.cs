@@ -1,42 +1,49 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using Counting = PlanetarySurvival.Contracts.Mesh.WorldTime;
 
 namespace PlanetarySurvival.MeshCoordinator.Planning;
 
 /// <summary>
-/// The world's time, by which things expire (rule F5). While any process runs, it advances with a monotonic clock, so no time of day that
-/// jumps can move it. Only the time for which the whole world was off has to be taken from clocks that can be wrong.
+/// The world's time and the running time (rule F5). While any process runs, both advance with a monotonic clock, so no time of day that
+/// jumps can move them. The length of a stop is known only from clocks that can be wrong, and never becomes running time.
 /// </summary>
-/// <param name="downtimeCountsAfter">After a start, wrong clocks can be corrected for this long before anything expires.</param>
-internal sealed class WorldClock(TimeSpan downtimeCountsAfter)
+internal sealed class WorldClock
 {
     /// <summary>A smaller difference from the mesh's time is drift, and is followed at once.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(2);
 
-    /// <summary>A restart that takes no longer counts at once.</summary>
-    private static readonly TimeSpan ShortDowntime = TimeSpan.FromMinutes(2);
-
     /// <summary>A new leader waits so long for a server that has kept the time.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>
-    /// A larger difference shrinks by this share of the time that passes, so a correction of all clocks is followed in the end.
-    /// </summary>
+    /// <summary>A difference of up to a day shrinks by this share of the time that passes.</summary>
     private const double SlewRate = 0.01;
 
     private (StoredTime? Row, TimeSpan At)? _stored;
-    private TimeSpan _begunAt;
     private TimeSpan _advancedAt;
+
+    /// <summary>Whether the world's time has not followed the last stop.</summary>
+    private bool _hasOpenGap;
 
     /// <summary>As of the last <see cref="Advance"/>; null until it is known.</summary>
     public WorldTime? Time { get; private set; }
 
-    /// <summary>How far the mesh's time is ahead of it.</summary>
+    /// <summary>How far the mesh's time is ahead of the world's.</summary>
     public TimeSpan Offset { get; private set; }
+
+    /// <summary>Whether only <see cref="Confirm"/> or a correction of the clocks ends the offset.</summary>
+    public bool NeedsConfirmation => Offset.Duration() > Counting.GapMax;
 
     public bool NeedsStoredTime => Time is null && _stored is null;
 
     /// <summary>The database's row, which is null in a new world.</summary>
     public void Learn(StoredTime? row, TimeSpan now) => _stored = (row, now);
+
+    /// <summary>An operator vouches for the mesh's time, so the world's time takes it. The running time stays.</summary>
+    public void Confirm()
+    {
+        Time = Time is { } time ? time with { Now = time.Now + Offset } : null;
+        Offset = TimeSpan.Zero;
+    }
 
     /// <param name="state">The committed state.</param>
     /// <param name="reports">The heartbeats.</param>
@@ -47,67 +54,58 @@ internal sealed class WorldClock(TimeSpan downtimeCountsAfter)
     {
         if (Time is null)
         {
-            Time = KeptByServers(reports, now) ?? AfterDowntime(state, reports, now, meshTime);
-            _begunAt = _advancedAt = uptime;
+            Time = KeptByServers(reports, now) ?? AfterStop(state, reports, now, meshTime);
+            _advancedAt = uptime;
         }
 
-        if (Time is not var (time, unsettled))
+        if (Time?.After(uptime - _advancedAt) is not { } time)
             return null;
 
-        var passed = uptime - _advancedAt;
+        var ran = time.Running - Time.Value.Running;
         _advancedAt = uptime;
-        time += passed;
-        var offset = meshTime - time ?? TimeSpan.Zero;
-        if (offset.Duration() <= Tolerance)
+        if (meshTime - time.Now is { } offset)
         {
-            time += offset;
-        }
-        else if (offset < TimeSpan.Zero && unsettled > TimeSpan.Zero)
-        {
-            // The clocks were ahead at the start, and the downtime was shorter by that much.
-            var retracted = -offset < unsettled ? -offset : unsettled;
-            time -= retracted;
-            unsettled -= retracted;
-        }
-        else
-        {
-            time += Math.Sign(offset.Ticks) * SlewRate * passed;
+            var followed = offset.Duration() <= Tolerance ? offset
+                : offset.Duration() > Counting.GapMax ? TimeSpan.Zero
+                : _hasOpenGap ? Counting.Followed(offset)
+                : Math.Sign(offset.Ticks) * SlewRate * ran;
+            time = time with { Now = time.Now + followed };
+            Offset = offset - followed;
+            _hasOpenGap &= NeedsConfirmation;
         }
 
-        Offset = meshTime - time ?? Offset;
-        var isSettled = unsettled <= ShortDowntime || uptime - _begunAt >= downtimeCountsAfter;
-        return Time = new WorldTime(time, isSettled ? TimeSpan.Zero : unsettled);
+        return Time = time;
     }
 
     private static WorldTime? KeptByServers(MeshReports reports, TimeSpan now)
     {
         var known = reports.Servers.Values.Where(report => report.WorldTime is not null)
-            .Select(report => report.WorldTime!.Value with { Now = report.WorldTime.Value.Now + (now - report.At) })
-            .OrderBy(time => time.Now).ToArray();
+            .Select(report => report.WorldTime!.Value.After(now - report.At)).OrderBy(time => time.Now).ToArray();
         return known.Length == 0 ? null : known[(known.Length - 1) / 2];
     }
 
-    // The machines and the database each claim a downtime. The shorter one counts, and the time never goes back behind what was settled.
-    private WorldTime? AfterDowntime(MeshState state, MeshReports reports, TimeSpan now, DateTimeOffset? meshTime)
+    // The machines and the database each claim a gap, and the shorter one counts.
+    private WorldTime? AfterStop(MeshState state, MeshReports reports, TimeSpan now, DateTimeOffset? meshTime)
     {
         if (meshTime is not { } byMachines || _stored is not var (stored, readAt) || (now - reports.ElectedAt < Patience &&
             state.Servers.Values.Any(server => server.IsLive && reports.Of(server.Incarnation) is null)))
             return null;
         if (stored is not var (saved, age))
-            return new WorldTime(byMachines, TimeSpan.Zero);
+            return new WorldTime(byMachines, byMachines);
 
-        var byDatabase = saved.Now + age + (now - readAt);
-        var time = byMachines < byDatabase ? byMachines : byDatabase;
-        return time > saved.Settled ? new WorldTime(time, time - saved.Settled) : new WorldTime(saved.Settled, TimeSpan.Zero);
+        var gap = new[] { byMachines - saved.Now, age + (now - readAt) }.Min();
+        _hasOpenGap = gap > Counting.GapMax;
+        return saved with { Now = saved.Now + Counting.Followed(gap) };
     }
 }
 
 /// <summary>A reading of the <see cref="WorldClock"/>.</summary>
-/// <param name="Now">The world's time.</param>
-/// <param name="Unsettled">The part of it that is downtime which may still turn out to be the error of a clock.</param>
-internal readonly record struct WorldTime(DateTimeOffset Now, TimeSpan Unsettled)
+/// <param name="Now">The world's time: for the game, its timers and machines.</param>
+/// <param name="Running">The running time: for lifetimes and retentions.</param>
+internal readonly record struct WorldTime(DateTimeOffset Now, DateTimeOffset Running)
 {
-    public DateTimeOffset Settled => Now - Unsettled;
+    /// <summary>After a step of a monotonic clock.</summary>
+    public WorldTime After(TimeSpan step) => new(Now + Counting.Followed(step), Running + Counting.Proven(step));
 }
 
 /// <summary>The last reading that a leader saved, and how long ago that was by the database's clock.</summary>

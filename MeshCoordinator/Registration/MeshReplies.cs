@@ -36,8 +36,8 @@ internal static class MeshReplies
         reply.Unknown = !answer.IsKnown;
         reply.Map = maps.IfNewer(answer.State, request.MapRevision, request.MapMark);
         reply.MeshTime = answer.MeshTime;
-        reply.WorldTime = answer.WorldTime is var (now, unsettled)
-            ? new() { Now = now.ToUnixTimeMilliseconds(), Unsettled = (long)unsettled.TotalMilliseconds }
+        reply.WorldTime = answer.WorldTime is var (now, running)
+            ? new() { Now = now.ToUnixTimeMilliseconds(), Running = running.ToUnixTimeMilliseconds() }
             : null;
         reply.Isolations.AddRange(answer.Isolations.Select(isolation => Entry(isolation.Part, isolation.Detail, isSuspect: false)));
         reply.Isolations.AddRange(answer.Suspects.Select(part => Entry(part, "", isSuspect: true)));

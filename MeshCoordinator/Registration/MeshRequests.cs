@@ -162,10 +162,12 @@ internal static class MeshRequests
         milliseconds < 1ul << 48 ? TimeSpan.FromMilliseconds(milliseconds) : Refuse<TimeSpan>($"{milliseconds} ms is no valid duration.");
 
     private static WorldTime? WorldTimeOf(Wire.WorldTime? time) =>
-        time is null ? null
-        : time.Unsettled >= 0 && time.Unsettled <= time.Now && time.Now < DateTimeOffset.MaxValue.AddYears(-100).ToUnixTimeMilliseconds()
-            ? new WorldTime(DateTimeOffset.FromUnixTimeMilliseconds(time.Now), TimeSpan.FromMilliseconds(time.Unsettled))
-            : Refuse<WorldTime>($"The world's time {time.Now}, with {time.Unsettled} ms unsettled, is out of range.");
+        time is null ? null : new WorldTime(DateOf(time.Now), DateOf(time.Running));
+
+    private static DateTimeOffset DateOf(long milliseconds) =>
+        milliseconds >= 0 && milliseconds < DateTimeOffset.MaxValue.AddYears(-100).ToUnixTimeMilliseconds()
+            ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)
+            : Refuse<DateTimeOffset>($"The world's time {milliseconds} is out of range.");
 
     // Averages are made of these: what is no number would stay in them for good.
     private static double Number(double value) =>

@@ -10,10 +10,17 @@ internal sealed class WorldClockStore(NpgsqlDataSource database)
     public async Task<StoredTime?> ReadAsync(CancellationToken cancellation) =>
         await database.ReadRowsAsync(WorldClockSql.Read, [], Read, cancellation) is [var row] ? row : null;
 
-    public Task SaveAsync(WorldTime time, CancellationToken cancellation) =>
-        database.ChangeRowsAsync(WorldClockSql.Save, [time.Now, time.Settled], cancellation);
+    /// <param name="time">The reading.</param>
+    /// <param name="meshTime">The mesh's time of day at that moment.</param>
+    /// <param name="cancellation">Cancels it.</param>
+    public async Task SaveAsync(WorldTime time, DateTimeOffset meshTime, CancellationToken cancellation)
+    {
+        // The period comes first, so that a retention never counts a new running time by the dates of an earlier period.
+        if (await database.ChangeRowsAsync(WorldClockSql.BeginPeriodIfShifted, [time.Running, meshTime], cancellation) > 0)
+            await database.ChangeRowsAsync(WorldClockSql.DeleteEarliestPeriods, [], cancellation);
+        await database.ChangeRowsAsync(WorldClockSql.Save, [time.Now, time.Running], cancellation);
+    }
 
     private static StoredTime Read(NpgsqlDataReader row) => new(
-        new WorldTime(row.GetFieldValue<DateTimeOffset>(0), row.GetDateTime(0) - row.GetDateTime(1)),
-        row.GetDateTime(4) - row.GetDateTime(2));
+        new WorldTime(row.GetFieldValue<DateTimeOffset>(0), row.GetFieldValue<DateTimeOffset>(1)), row.GetDateTime(3) - row.GetDateTime(2));
 }

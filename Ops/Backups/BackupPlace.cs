@@ -9,6 +9,9 @@ internal abstract partial class BackupPlace
     /// <summary>How a place is written on the command line.</summary>
     public const string Forms = "a folder or s3://BUCKET/PREFIX";
 
+    /// <summary>More than one, because the newest may be damaged, or show the damage that is to be undone.</summary>
+    public const int NewestKept = 3;
+
     private const string NameFormat = "yyyyMMdd'T'HHmmss'Z.sql.gpg'";
 
     /// <summary>The place that these words name. Nothing is asked of it yet.</summary>
@@ -28,10 +31,16 @@ internal abstract partial class BackupPlace
     public async Task<IReadOnlyList<string>> ListAsync(CancellationToken cancellation) =>
         [.. (await ListFilesAsync(cancellation)).Where(name => TimeOf(name) is not null).Order(StringComparer.Ordinal)];
 
-    /// <summary>Deletes backups from before this time, but never the newest one. Returns how many.</summary>
-    public async Task<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellation)
+    /// <summary>A cut-off that spares the newest backups. Those that a wrong clock has dated after now do not count among them.</summary>
+    public static DateTimeOffset SparingNewest(DateTimeOffset before, IEnumerable<DateTimeOffset?> backups, DateTimeOffset now) =>
+        backups.OfType<DateTimeOffset>().Where(time => time <= now).OrderDescending().Take(NewestKept).Append(before).Min();
+
+    /// <summary>Deletes backups from before this time, but never the newest ones. Returns how many.</summary>
+    public async Task<int> DeleteOldAsync(DateTimeOffset before, DateTimeOffset now, CancellationToken cancellation)
     {
-        var old = (await ListAsync(cancellation)).SkipLast(1).Where(name => TimeOf(name) < before).ToArray();
+        var names = await ListAsync(cancellation);
+        before = SparingNewest(before, names.Select(TimeOf), now);
+        var old = names.Where(name => TimeOf(name) < before).ToArray();
         foreach (var name in old)
             await DeleteAsync(name, cancellation);
         return old.Length;

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Backups;
@@ -18,25 +19,39 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
         var cutoff = keepDays is null ? null : await CutoffAsync(now, keepDays.Value, cancellation);
         if (await CockroachBackup.IsForAsync(world, cancellation))
         {
-            await ForEachAsync(places, async place =>
+            var (moment, behind) = await CockroachBackup.ChooseMomentAsync(world, cancellation);
+            await ForEachAsync(PlacesFor(places, behind), async place =>
             {
-                await new CockroachBackup(world, place, passphrase).MakeAsync(incremental, say, cancellation);
+                await new CockroachBackup(world, place, passphrase).MakeAsync(moment, incremental, say, cancellation);
                 if (cutoff is { } before)
-                    await DeleteOldAsync(place, keepDays!.Value, before, cancellation);
+                    await DeleteOldAsync(place, keepDays!.Value, before, moment, cancellation);
             });
             return;
         }
 
-        var parsed = places.Select(BackupPlace.Parse).ToArray();
+        // A mistyped location is refused before the work.
+        Array.ForEach(places, place => BackupPlace.Parse(place));
         using var folder = new ScratchFolder();
         var (name, file) = (BackupPlace.NameOf(now), folder.File("backup"));
-        await SealedFile.WriteAsync(file, passphrase, script => PostgresBackup.WriteAsync(world, script, cancellation));
-        await ForEachAsync(parsed, async place =>
+        IReadOnlyList<RegionId> lagging = [];
+        await SealedFile.WriteAsync(
+            file, passphrase, async script => lagging = await PostgresBackup.WriteAsync(world, script, cancellation));
+        await ForEachAsync(Array.ConvertAll(PlacesFor(places, lagging), BackupPlace.Parse), async place =>
         {
             await place.WriteAsync(name, file, cancellation);
-            if (cutoff is { } before && await place.DeleteOldAsync(before, cancellation) is > 0 and var deleted)
+            if (cutoff is { } before && await place.DeleteOldAsync(before, now, cancellation) is > 0 and var deleted)
                 await noteDeletion($"{deleted} older than {keepDays} days, in {place}");
         });
+    }
+
+    private string[] PlacesFor(string[] places, IReadOnlyList<RegionId> lagging)
+    {
+        if (lagging.Count == 0)
+            return places;
+
+        say($"Warning: this backup is marked as {ConsistentCut.Marked}, and is restored only by its name. It may double or lack items, " +
+            $"because these regions have not saved what their neighbours have: {string.Join(' ', lagging)}. See 'ops map'.");
+        return Array.ConvertAll(places, ConsistentCut.MarkedPlaceOf);
     }
 
     private async Task<DateTimeOffset?> CutoffAsync(DateTimeOffset now, int days, CancellationToken cancellation)
@@ -46,7 +61,7 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
     }
 
     // CockroachDB writes with its own identity. If this one may not delete, the backup has still succeeded, and a deployment that waits for it goes on.
-    private async Task DeleteOldAsync(string place, int days, DateTimeOffset before, CancellationToken cancellation)
+    private async Task DeleteOldAsync(string place, int days, DateTimeOffset before, DateTimeOffset now, CancellationToken cancellation)
     {
         var shown = BackupPlace.Shown(place);
         try
@@ -56,6 +71,7 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
 
             var bucket = BackupPlace.Parse(place);
             var complete = await CockroachBackup.ListAsync(world, place, cancellation);
+            before = BackupPlace.SparingNewest(before, complete.Select(CockroachBackup.TimeOf), now);
             var expired = CockroachRetention.Expired(await bucket.ListFilesAsync(cancellation), complete, before).ToArray();
             foreach (var file in expired.SelectMany(backup => backup))
                 await bucket.DeleteAsync(file, cancellation);

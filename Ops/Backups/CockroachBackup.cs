@@ -1,5 +1,6 @@
 using System.Globalization;
 using Npgsql;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Backups;
@@ -10,6 +11,9 @@ namespace PlanetarySurvival.Ops.Backups;
 /// <param name="passphrase">Encrypts it.</param>
 internal sealed class CockroachBackup(Database world, string place, string passphrase)
 {
+    /// <summary>After this, a moment has passed on all nodes.</summary>
+    private static readonly TimeSpan ClockOffsetMax = TimeSpan.FromMilliseconds(500);
+
     private string Encryption => $"encryption_passphrase = {Text(passphrase)}";
 
     /// <summary>Whether the database is CockroachDB.</summary>
@@ -33,14 +37,31 @@ internal sealed class CockroachBackup(Database world, string place, string passp
     public static string AsOf(DateTimeOffset time) =>
         string.Create(CultureInfo.InvariantCulture, $"AS OF SYSTEM TIME '{time.UtcDateTime:yyyy-MM-dd HH:mm:ss.ffffff}'");
 
+    /// <summary>
+    /// Chooses the moment of a backup, and finds the regions that lag behind then. It is in whole microseconds, so
+    /// <see cref="CockroachCheck"/> can read exactly it.
+    /// </summary>
+    public static async Task<(DateTimeOffset Moment, IReadOnlyList<RegionId> Lagging)> ChooseMomentAsync(
+        Database world, CancellationToken cancellation)
+    {
+        await using var source = world.Source();
+        var chosen = await source.RunSerializableAsync(
+            async (connection, token) => (
+                (await connection.ReadRowsAsync("SELECT now()", [], row => row.GetFieldValue<DateTimeOffset>(0), token))[0],
+                await ConsistentCut.FindLaggingAsync(connection, token)),
+            cancellation);
+        await Task.Delay(ClockOffsetMax, cancellation);
+        return chosen;
+    }
+
     /// <summary>Makes a backup. An incremental one is added to the newest full one; if there is none, or that fails, a full one is made.</summary>
-    public async Task MakeAsync(bool incremental, Action<string> say, CancellationToken cancellation)
+    public async Task MakeAsync(DateTimeOffset moment, bool incremental, Action<string> say, CancellationToken cancellation)
     {
         try
         {
             if (incremental && await ListAsync(world, place, cancellation) is [_, ..])
             {
-                await MakeAsync(incremental: true, cancellation);
+                await world.ExecuteAsync(MakeSql(moment, incremental: true), cancellation);
                 return;
             }
         }
@@ -50,7 +71,7 @@ internal sealed class CockroachBackup(Database world, string place, string passp
             say($"The incremental backup failed, so a full one follows: {BackupPlace.Shown(problem.MessageText)}");
         }
 
-        await MakeAsync(incremental: false, cancellation);
+        await world.ExecuteAsync(MakeSql(moment), cancellation);
     }
 
     /// <summary>Makes a database of a backup and returns the moment that it shows.</summary>
@@ -89,13 +110,6 @@ internal sealed class CockroachBackup(Database world, string place, string passp
 
     internal string RestoreSql(string? name, string newName, DateTimeOffset? asOf = null) =>
         $"RESTORE DATABASE \"{world.Name}\" FROM {From(name)} {(asOf is { } time ? $"{AsOf(time)} " : "")}WITH {Encryption}, new_db_name = {Text(newName)}";
-
-    /// <summary>The moment has passed on all nodes. Unlike '-10s' it is in whole microseconds, so <see cref="CockroachCheck"/> can read exactly it.</summary>
-    private async Task MakeAsync(bool incremental, CancellationToken cancellation)
-    {
-        var now = (DateTime)(await world.ReadAsync("SELECT now()", cancellation))!;
-        await world.ExecuteAsync(MakeSql(now.AddSeconds(-10), incremental), cancellation);
-    }
 
     private string From(string? name) => $"{(name is null ? "LATEST" : Text(name))} IN {Text(place)}";
 

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using Npgsql;
+using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Ops.Backups;
 
@@ -20,8 +21,8 @@ internal static class PostgresBackup
     /// <summary>After an end of its input or output, a program has ended by then.</summary>
     private static readonly TimeSpan EndTimeMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>Writes the script as of one moment, while the world goes on.</summary>
-    public static async Task WriteAsync(Database database, Stream script, CancellationToken cancellation)
+    /// <summary>Writes the script as of one moment, while the world goes on. Returns the regions that lag behind then.</summary>
+    public static async Task<IReadOnlyList<RegionId>> WriteAsync(Database database, Stream script, CancellationToken cancellation)
     {
         await using var connection = await database.OnlyPostgres.OpenAsync(cancellation);
         await using (var begin = new NpgsqlCommand(BeginSql, connection))
@@ -40,6 +41,9 @@ internal static class PostgresBackup
         foreach (var table in tables)
             await WriteAsync(await TableCheck.MakeAsync(connection, table, cancellation));
         await WriteAsync("COMMIT;\n");
+        await using (var find = new NpgsqlCommand("SET LOCAL search_path = public", connection))
+            await find.ExecuteNonQueryAsync(cancellation);
+        return await ConsistentCut.FindLaggingAsync(connection, cancellation);
 
         async Task WriteAsync(string sql) => await script.WriteAsync(Encoding.UTF8.GetBytes(sql), cancellation);
     }

@@ -28,6 +28,9 @@ internal sealed record Plan(bool BalancingPaused, IReadOnlyList<PlanStep> Steps)
 
 internal sealed record PlanStep(string What, string Reason);
 
+/// <summary>The world's time beside the time of day of most machines.</summary>
+internal sealed record Clocks(DateTimeOffset WorldTime, DateTimeOffset MeshTime, bool NeedsConfirmation);
+
 /// <summary>A journal that <c>ops forfeit --all</c> gave up.</summary>
 internal sealed record Forfeit(string Region, string Server);
 

@@ -75,6 +75,24 @@ internal static class CoordinatorCommands
             async (coordinator, parsed, cancellation) => output.Show(
                 parsed, await coordinator.ReadAsync("plan", OpsJson.Default.Plan, cancellation), OpsJson.Default.Plan, CoordinatorTables.Of));
 
+        yield return new Command("clock", "Shows the world's time, or confirms a gap in it.")
+        {
+            Asking(
+                new Command("show", "Compares the world's time with the machines' time of day.") { Showing.Json },
+                async (coordinator, parsed, cancellation) => output.Show(
+                    parsed, await coordinator.ReadAsync("clock", OpsJson.Default.Clocks, cancellation), OpsJson.Default.Clocks,
+                    clocks => new Text(
+                        $"The world's time is {clocks.WorldTime:u}, and the machines say {clocks.MeshTime:u}.\n" +
+                        (clocks.NeedsConfirmation ? "If the machines are right, run 'ops clock confirm'.\n" : "")))),
+            Changing(
+                new Command("confirm", "Sets the world's time to the machines' time of day. Timers that are due by then fire."),
+                HttpMethod.Put, _ => "clock/confirmation", async (coordinator, _, path, cancellation) =>
+                {
+                    var before = await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.Clocks, cancellation);
+                    return $"The world's time went from {before.WorldTime:u} to {before.MeshTime:u}. Lifetimes are unchanged.";
+                }),
+        };
+
         yield return Listing(new Command("isolated", "Lists the isolated regions and players."), "isolations", "Nothing is isolated.");
         var id = new Argument<string>("id") { Description = "The id of a region, such as 0:12,-3,4, or of a player." };
         yield return Doing(

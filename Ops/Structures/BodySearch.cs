@@ -48,8 +48,8 @@ internal sealed record BodySearch
             spared.UnionWith(await database.ReadRowsAsync(PlayersSql.ActiveAmong, [owners, since], row => row.GetInt64(0), cancellation));
         return bodies.FindAll(body => !spared.Contains(body.Owner));
 
-        async Task<DateTime> CutoffAsync(TimeSpan time) => (await Retention.CutoffAsync(database, time, cancellation))?.UtcDateTime ??
-            throw new CommandException(ExitCode.Refused, "The database's clock has jumped back within that time, so ages are unknown.");
+        async Task<DateTime> CutoffAsync(TimeSpan time) =>
+            (await Retention.CutoffAsync(database, time, cancellation))?.UtcDateTime ?? DateTime.UnixEpoch;
 
         void Add(NpgsqlDataReader row)
         {

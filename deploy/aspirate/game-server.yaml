@@ -25,10 +25,5 @@ spec:
                 fieldRef:
                   fieldPath: status.podIP
             - { name: Tickets__Secret, valueFrom: { secretKeyRef: { name: mesh-secrets, key: ticket-secret } } }
-          volumeMounts:
-            - name: data
-              mountPath: /data
-      # For the journal: the image's user cannot create /data.
-      volumes:
-        - name: data
-          emptyDir: {}
+            # No disk outlives these pods, so they keep no journal and acknowledge through the database.
+            - { name: Journal__Folder, value: "" }

@@ -323,7 +323,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: { severity: warning }
-            exp_annotations: { summary: "The world's time differs from that of most machines by 1h 0m 0s." }
+            exp_annotations: { summary: "The world's time differs from that of most machines by 1h 0m 0s. If their clocks are right, run 'ops clock confirm'." }
       - { alertname: BuildExcluded, eval_time: 15m }
       - { alertname: ServerExcluded, eval_time: 15m }
       - { alertname: PlannerStuck, eval_time: 15m }

@@ -89,7 +89,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "The world's time differs from that of most machines by {{ $value | humanizeDuration }}."
+          summary: "The world's time differs from that of most machines by {{ $value | humanizeDuration }}. If their clocks are right, run 'ops clock confirm'."
 
       - alert: ClockWrong
         expr: abs(clock_offset_seconds) > 2

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace PlanetarySurvival.Game;
 
 /// <summary>
-/// When an entity or item drop expires, in seconds since 1970. It is stored as component 0, which no game can declare, so earlier
+/// When an entity or item drop expires, in seconds of running time. It is stored as component 0, which no game can declare, so earlier
 /// releases keep it like any component that they do not know.
 /// </summary>
 internal static class Expiry

@@ -431,7 +431,7 @@ public sealed class Simulation
     /// <summary>The journal began a file: from now on it takes every region's log, beginning with everything.</summary>
     public void JournalBegun()
     {
-        _world.UsesJournal = _world.HasJournal = true;
+        _world.HasJournal = true;
         _idleRegions.WakeAll();
         foreach (var region in _world.Regions)
             region.Log.WriteAll();
@@ -440,7 +440,7 @@ public sealed class Simulation
     /// <summary>The journal takes nothing for now, and may have lost something: what it has does not count.</summary>
     public void JournalFailed()
     {
-        (_world.UsesJournal, _world.HasJournal) = (true, false);
+        _world.HasJournal = false;
         _idleRegions.WakeAll();
         foreach (var region in _world.Regions)
             region.Log.StopJournal();

@@ -14,6 +14,9 @@ internal sealed partial class Database : ICheckpointTables
     /// <summary>Raised after each transaction that wrote checkpoints, with their number.</summary>
     public event Action<int>? Committed;
 
+    /// <summary>Whether <c>checkpoint_gaps</c> has a row. Only then may the other tables be no consistent cut.</summary>
+    public bool HasGaps { get; set; }
+
     /// <summary>As <c>PlayerTable.SaveAsync</c>.</summary>
     public SaveResult Save(SaveRegion save, string server, Guid asker)
     {
@@ -41,6 +44,7 @@ internal sealed partial class Database : ICheckpointTables
     public Task HoldAsync(Checkpoint checkpoint)
     {
         var save = checkpoint.Save;
+        HasGaps |= save.Gaps.Count > 0;
         if (!_held.TryGetValue(save.Region, out var held) || held.Checkpoint.Save.Epoch != save.Epoch || held.Checkpoint.Save.Number < save.Number)
             _held[save.Region] = (checkpoint, HeldCheckpointFormat.Write(save));
         return Task.CompletedTask;
@@ -48,6 +52,7 @@ internal sealed partial class Database : ICheckpointTables
 
     public Task<IReadOnlyList<PlayerId>> WriteAsync(IReadOnlyList<Checkpoint> group)
     {
+        HasGaps |= group[0].Save.Gaps.Count > 0;
         var stale = new List<PlayerId>();
         foreach (var (player, of) in group.SelectMany(member => member.Save.Players.Select(row => (Row: row, member))).OrderBy(player => player.Row.Epoch))
         {
@@ -89,6 +94,6 @@ internal sealed partial class Database : ICheckpointTables
         foreach (var row in _lumps.Keys.Where(row => (save.IsRewrite || ids.Contains(row.Entity)) && row.Cell.Overlaps(save.Region)).ToArray())
             _lumps.Remove(row);
         foreach (var lump in save.Entities.Where(lump => lump.State is not null))
-            _lumps.Add((lump.Cell, lump.Id), lump with { DueAt = StoredRows.DueAt(lump) });
+            _lumps.Add((lump.Cell, lump.Id), lump with { WakeTime = StoredRows.WakeTimeOf(lump) });
     }
 }

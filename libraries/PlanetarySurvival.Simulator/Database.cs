@@ -72,7 +72,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     {
         _lumps.Remove((cell, lump));
         if (state is not null)
-            _lumps.Add((cell, lump), new EntitySave(lump, state, cell) { DueAt = StoredRows.DueAt(new(lump, state, cell)) });
+            _lumps.Add((cell, lump), new EntitySave(lump, state, cell) { WakeTime = StoredRows.WakeTimeOf(new(lump, state, cell)) });
     }
 
     /// <summary>As <c>JournalStore.ForfeitAsync</c>.</summary>
@@ -213,7 +213,8 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>As <c>CheckpointsSql.DueCells</c>.</summary>
     public List<RegionId> DueCells(DeadlinePage page) =>
     [
-        .. _lumps.Values.Where(row => row.DueAt <= page.DueBy && (long)row.Cell.Packed > page.AfterKey).Select(row => row.Cell).Distinct()
+        .. _lumps.Values.Where(row => row.WakeTime.DueAt <= page.DueBy || row.WakeTime.ExpiresAt <= page.ExpiredBy)
+            .Where(row => (long)row.Cell.Packed > page.AfterKey).Select(row => row.Cell).Distinct()
             .OrderBy(cell => (long)cell.Packed).Take(DeadlinePage.CellsMax),
     ];
 

@@ -38,8 +38,9 @@ internal sealed partial class GameServerProcess
     {
         try
         {
-            var (date, unsettled) = _mesh.Script is { UsesTrueTime: true } ? (Time.Date, TimeSpan.Zero) : _node.WorldTime(now);
-            World.UnsettledTime = unsettled;
+            var (date, downtime, lag) = _mesh.Script is { UsesTrueTime: true } ? (Time.Date, default, default) : _node.WorldTime(now);
+            World.Downtime = downtime;
+            World.Lag = lag;
             World.Builds = _node.Builds;
             _simulation.Step(now, date);
             return true;

@@ -96,7 +96,7 @@ internal enum Rule
     /// <summary>D1: a process that alone loses the database gives way.</summary>
     GiveWay,
 
-    /// <summary>F5: things expire by the world's time, not by the time of day.</summary>
+    /// <summary>F5: things expire by the running time, not by the time of day.</summary>
     WorldClock,
 
     /// <summary>G2: only the target says that a message or entity was refused.</summary>

@@ -18,7 +18,6 @@ internal sealed partial class WholeMesh
     private readonly int _zones;
     private readonly HashSet<string> _gone = [];
     private long _rowsUnreliableUntil;
-    private bool _isCutGivenUp;
     private bool _isDown;
 
     /// <summary>How often some rare events happened.</summary>
@@ -120,7 +119,6 @@ internal sealed partial class WholeMesh
     {
         Time.Tell($"{server.Name} stops waiting for {dropped.Need}");
         Count("dependencies dropped");
-        _isCutGivenUp = true;
         if (Database.IsHealthy && Owned.Any(region => region is { IsAuthoritative: true, Durability.HeldSinceTick: null } &&
             region.Id == dropped.Need.Region && region.Epoch == dropped.Need.Epoch && region.Durability.PendingSave is null))
             Observer.Fail($"C1: {server.Name} stops waiting for {dropped.Need}, although that region could save");
@@ -129,7 +127,7 @@ internal sealed partial class WholeMesh
     // Players lose what the database lacks, but the sums of all matter must stay.
     private void GoBack(Action recover)
     {
-        if (_isDown || _isCutGivenUp)
+        if (_isDown || Database.HasGaps)
             return;
 
         _isDown = true;
@@ -153,7 +151,7 @@ internal sealed partial class WholeMesh
     {
         if (checkpoints > 1)
             Count("group commits");
-        if (_isCutGivenUp || Time.Now < _rowsUnreliableUntil || (Database.Rows > 500 && !Time.Chance(0.05)))
+        if (Database.HasGaps || Time.Now < _rowsUnreliableUntil || (Database.Rows > 500 && !Time.Chance(0.05)))
             return;
 
         Count("cuts checked");

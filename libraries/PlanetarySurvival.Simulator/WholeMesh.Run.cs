@@ -55,7 +55,7 @@ internal sealed partial class WholeMesh
         for (var i = 1ul; i <= 6 + (ulong)MoreDiggers; i++)
             Join(i);
         BeginGame();
-        Database.KeepWorldTime(new(Time.Date, Unsettled: TimeSpan.Zero));
+        Database.KeepWorldTime(new(Time.Date, Running: Time.Date));
         FirstBackup = Database.Snapshot();
         RunFor(Beginning);
         RunStorm(duration, faults);
@@ -129,7 +129,7 @@ internal sealed partial class WholeMesh
         Matter.Rebase();
         Ledger.Rebase();
         Observer.Rebase();
-        Observer.IsForfeited = _isCutGivenUp = _isOperatorPresent = ForfeitsLostMachines = false;
+        Observer.IsForfeited = Database.HasGaps = _isOperatorPresent = ForfeitsLostMachines = false;
         RunStorm(2 * AfterForfeit, storm => storm.Swarm(withDisasters: false));
     }
 

@@ -467,15 +467,15 @@ internal sealed partial class WholeMesh
         Time.After(TendEvery, TendInTime);
     }
 
-    // Monotonic clocks are up to a tenth off, and a cold start may take two minutes of a clock's error for downtime.
+    // Monotonic clocks are up to a tenth off. The running time stands still in a stop, but never goes back behind the start.
     private void CheckWorldTime()
     {
-        var tolerance = TimeSpan.FromMinutes(2) + TimeSpan.FromMicroseconds(Time.Now / 10);
+        var tolerance = TimeSpan.FromSeconds(5) + TimeSpan.FromMicroseconds(Time.Now / 10);
         foreach (var server in Servers.Values.Where(one => one.IsRunning && one.World.Regions.Exists(region => region.IsAuthoritative)))
         {
-            var settled = server.World.Date - server.World.UnsettledTime;
-            if ((settled - Time.Date).Duration() > tolerance)
-                Observer.Fail($"F5: {server.Name} lets things expire at {settled:u}, but it is {Time.Date:u}");
+            var ahead = server.World.RunningTime - Time.Date;
+            if (ahead > tolerance || -ahead > tolerance + TimeSpan.FromMicroseconds(Time.Now))
+                Observer.Fail($"F5: {server.Name} lets things expire at {server.World.RunningTime:u}, but it is {Time.Date:u}");
         }
     }
 

@@ -54,6 +54,7 @@ public sealed class GatewayFixture : IAsyncLifetime
         await ExecuteAsync("CREATE TABLE region_fences (region INT8 PRIMARY KEY, epoch INT8, incarnation UUID, updated_at TIMESTAMPTZ)");
         await using (var source = NpgsqlDataSource.Create(_database))
             await new MigrationRun(source, "GameServer", Migration.ReadAll(typeof(GatewayFixture).Assembly)).ApplyAsync(default);
+        await RunningTime.RecordAsync(_database);
         _mesh = await FakeMesh.StartAsync();
         _gateway = await GatewayUnderTest.StartAsync(_mesh, _database);
     }

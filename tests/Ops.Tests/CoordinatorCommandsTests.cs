@@ -64,6 +64,18 @@ public class CoordinatorCommandsTests
         Assert.StartsWith($"{method} /v1/mesh/balancing/pause HTTP/1.1", coordinator.Asked);
     }
 
+    [Theory]
+    [InlineData("show", "GET /v1/mesh/clock ", "run 'ops clock confirm'")]
+    [InlineData("confirm", "PUT /v1/mesh/clock/confirmation ", "from 2026-12-01 00:00:00Z to 2026-12-08 00:00:00Z")]
+    public async Task A_gap_in_the_worlds_time_is_shown_and_confirmed(string what, string request, string said)
+    {
+        await using var coordinator = CannedServer.Json(
+            """{"world_time":"2026-12-01T00:00:00Z","mesh_time":"2026-12-08T00:00:00Z","needs_confirmation":true}""");
+
+        Assert.Contains(said, (await RunAsync("clock", what, "--coordinator", coordinator.Address)).Output);
+        Assert.StartsWith(request, coordinator.Asked);
+    }
+
     [Fact]
     public async Task A_plan_is_shown_with_its_reasons()
     {

@@ -9,7 +9,8 @@ namespace PlanetarySurvival.Hosting.Screens;
 
 /// <summary>Says on one screen where to look, once everything is up, and from then on which regions stay closed.</summary>
 internal sealed class StartScreen(
-    LocalLaunch launch, ResourceNotificationService notifications, DistributedApplicationModel model, IHostApplicationLifetime lifetime) : BackgroundService
+    LocalLaunch launch, ResourceNotificationService notifications, DistributedApplicationModel model, IHostApplicationLifetime lifetime,
+    IEnumerable<CoordinatorCalls> coordinators) : BackgroundService
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan BetweenClosureChecks = TimeSpan.FromSeconds(3);
@@ -34,7 +35,8 @@ internal sealed class StartScreen(
             await up;
             using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = BetweenClosureChecks };
             var closures = new ClosureNotices(http, [.. GameServers()]);
-            Print(closures, await closures.ReadChangesAsync(stoppingToken));
+            var clock = await ClockNotice.ReadAsync(coordinators, stoppingToken);
+            Print(closures, [.. await closures.ReadChangesAsync(stoppingToken), .. clock]);
 
             // A region is loaded when it is needed, so it can turn out to be closed long after the start.
             while (true)
@@ -89,7 +91,7 @@ internal sealed class StartScreen(
         where launch.IsPart(resource) && Port(resource.Name, "game") is not null
         select (resource.Name, Port(resource.Name, "http")!.Value);
 
-    private void Print(ClosureNotices closures, IReadOnlyList<string> closed)
+    private void Print(ClosureNotices closures, IReadOnlyList<string> notices)
     {
         var writer = new StringWriter(CultureInfo.InvariantCulture);
 
@@ -122,7 +124,7 @@ internal sealed class StartScreen(
 
         writer.WriteLine();
 
-        foreach (var remark in closed.Concat(launch.Remarks))
+        foreach (var remark in notices.Concat(launch.Remarks))
             writer.WriteLine($"  {remark}");
 
         writer.WriteLine(launch.External is null

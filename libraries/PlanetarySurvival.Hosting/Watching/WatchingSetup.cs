@@ -19,8 +19,11 @@ internal static class WatchingSetup
         builder.Services.AddEarlyService<Incarnations>();
         builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<ExitReporter>(services, addresses, meshSecret.Resource));
 
+        var calls = new CoordinatorCalls([.. coordinators.Select(c => c.GetEndpoint("http"))], meshSecret.Resource);
+        builder.Services.AddSingleton(calls);
+
         // Aspire evaluates the environment anew for each start.
-        var drain = new DrainCommands([.. coordinators.Select(c => c.GetEndpoint("http"))], meshSecret.Resource);
+        var drain = new DrainCommands(calls);
         foreach (var server in gameServers)
             drain.AddTo(server.WithEnvironment(Incarnations.Variable, () => Guid.NewGuid().ToString()));
         foreach (var server in gameServers)

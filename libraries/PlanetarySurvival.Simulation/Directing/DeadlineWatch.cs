@@ -5,7 +5,7 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Directing;
 
 /// <summary>
-/// Wakes the inactive regions in which something is due (rule G8). Each saved row has its <see cref="EntityRecord.DueAt"/>, and the owner
+/// Wakes the inactive regions in which something is due (rule G8). Each saved row has its <see cref="WakeTime"/>, and the owner
 /// of the map's first region goes through those that are due, a page at a time.
 /// </summary>
 internal sealed class DeadlineWatch(ServerWorld world)
@@ -41,7 +41,7 @@ internal sealed class DeadlineWatch(ServerWorld world)
 
         _askedTick = world.Tick;
         if (world.Game is not null && world.Map.Regions is [var first, ..] && first.OwnerIncarnation == world.Incarnation)
-            return new DeadlinePage((world.Date + Lead).ToUnixTimeMilliseconds(), _last);
+            return new((world.Date + Lead).ToUnixTimeMilliseconds(), (world.RunningTime + Lead).ToUnixTimeMilliseconds(), _last);
 
         Wanted.Clear();
         return null;

@@ -40,6 +40,7 @@ internal static class Checkpoints
             Transfers = transfers,
             Bases = isRewrite ? [] : [.. unsaved.Bases.Values],
             Needs = unsaved.Needs.Count == 0 ? [] : [.. unsaved.Needs.Values.Select(need => need.Position)],
+            Gaps = unsaved.Gaps.Count == 0 ? [] : [.. unsaved.Gaps.Values],
             IsRewrite = isRewrite,
         };
     }

@@ -123,7 +123,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
                     throw StoredRows.UnreadableTransfers(source);
             }
 
-            foreach (var (entity, _) in entities.Zip(load.Entities).Where(both => both.First.DueAt != both.Second.DueAt))
+            foreach (var (entity, _) in entities.Zip(load.Entities).Where(both => both.First.WakeTime != both.Second.WakeTime))
                 region.Unsaved.Entities[entity.Body.Id] = 0;
         }
         catch (InvalidDataException exception)

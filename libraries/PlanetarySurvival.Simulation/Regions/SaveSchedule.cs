@@ -173,6 +173,7 @@ internal sealed class SaveSchedule(ServerWorld world)
         foreach (var need in dropped)
         {
             region.Unsaved.Needs.Remove(need.Region);
+            region.Unsaved.Gaps[need.Region] = need;
             world.Output.Requests.Add(new DependencyDropped(region.Id, need));
         }
 

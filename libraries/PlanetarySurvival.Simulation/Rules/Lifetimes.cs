@@ -12,24 +12,20 @@ internal static class Lifetimes
     /// <summary>For each sweep, so that a region which opens after a month has no long tick.</summary>
     private const int RemovalsMax = 256;
 
-    /// <summary>What lives no longer than this does not wait for unsettled time: it would not have outlasted the wait.</summary>
-    public static readonly TimeSpan ShortLifetime = TimeSpan.FromMinutes(5);
-
     public static void Step(OwnedRegion region, ServerWorld world, Transaction transaction)
     {
-        var (entities, now) = (region.Entities, world.Date.ToUnixTimeSeconds());
+        var (entities, now) = (region.Entities, world.RunningTime.ToUnixTimeSeconds());
         if (world.Tick % TicksPerSweep != 0 || now < entities.NextExpiry)
             return;
 
-        var settled = (world.Date - world.UnsettledTime).ToUnixTimeSeconds();
         var expired = default(List<EntityRecord>);
         entities.NextExpiry = Expiry.Never;
         for (var row = 0; row < entities.ActiveCount; row++)
         {
             // One that is being transferred expires where it ends up.
             var entity = entities[row];
-            if (entity.ExpiresAt <= now && (entity.ExpiresAt <= settled || LifetimeOf(entity, world.Game!) <= ShortLifetime) &&
-                expired?.Count != RemovalsMax && (!entity.HasBody || region.TryGetResident(entity.Body.Id, out _)))
+            if (entity.ExpiresAt <= now && expired?.Count != RemovalsMax &&
+                (!entity.HasBody || region.TryGetResident(entity.Body.Id, out _)))
                 (expired ??= []).Add(entity);
             else
                 entities.NextExpiry = Math.Min(entities.NextExpiry, entity.ExpiresAt);
@@ -57,10 +53,4 @@ internal static class Lifetimes
                 world.Output.Requests.Add(new Expired(entity.TypeIn(world.Game!)?.Name ?? $"#{entity.Type}", 1, IsItem: false));
         }
     }
-
-    // An item drop does not say whether it is loot or litter. Null if the game no longer declares a lifetime.
-    private static TimeSpan? LifetimeOf(in EntityRecord entity, GameDefinition game) =>
-        entity.IsOfGame ? entity.TypeIn(game)?.Lifetime
-        : game.LootLifetime > game.LitterLifetime ? game.LootLifetime
-        : game.LitterLifetime ?? game.LootLifetime;
 }

@@ -54,7 +54,7 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         var (to, age) = (letter.To, world.Tick - pending.SinceTick!.Value);
         var hasArrived = !letter.Travels || (region.Id.Contains(to.Place) && pending.Record.Body.Place == to.Place);
         var mayWait = letter.Travels && !isRefused && (to.Id.IsPlayer || letter is { Kind: LetterKind.Returned, To.NamedType: > 0 });
-        var soon = world.Date.ToUnixTimeMilliseconds() + Letter.NearMilliseconds;
+        var soon = world.RunningTime.ToUnixTimeMilliseconds() + Letter.NearMilliseconds;
         if (!mayWait && (hasArrived || isRefused) && letter.Travels && letter.ExpiresAt > soon)
         {
             Change(region, pending, letter with { ExpiresAt = soon });
@@ -88,7 +88,7 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
     /// <summary>Sends an undelivered message back to the place where it was sent, where its handler is to run.</summary>
     public void Bounce(OwnedRegion region, GameEntity pending, in Letter letter)
     {
-        var expiresAt = world.Date.ToUnixTimeMilliseconds() + Letter.PostedMilliseconds;
+        var expiresAt = world.RunningTime.ToUnixTimeMilliseconds() + Letter.PostedMilliseconds;
         Readdress(region, pending, letter with { To = default, ExpiresAt = expiresAt }, letter.From.Place);
     }
 

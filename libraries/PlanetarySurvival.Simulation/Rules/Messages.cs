@@ -98,17 +98,16 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         var (entities, now) = (region.Entities, world.Date.ToUnixTimeMilliseconds());
         for (var i = 0; i < TimersMax && entities.Game.Dormant.NextDueAt <= now; i++)
         {
-            if (entities.RoomForMessages <= RegionEntities.CountMax / 4 ||
-                entities.Game.Dormant.FirstDue(now, now - (long)world.UnsettledTime.TotalMilliseconds) is not { } id)
+            if (entities.RoomForMessages <= RegionEntities.CountMax / 4)
                 return;
 
+            var id = entities.Game.Dormant.Next;
             var timer = entities.Game.Find(id)!.Record;
             var letter = Letter.Of(timer) with
             {
                 Kind = LetterKind.Posted,
-                ExpiresAt = now + Letter.PostedMilliseconds,
+                ExpiresAt = world.RunningTime.ToUnixTimeMilliseconds() + Letter.PostedMilliseconds,
                 WasTimer = true,
-                IsShort = false,
             };
             Invariant.Holds(entities.TryReplace(id, letter.Reseal(timer, timer.Body.Place)), "a timer that is due becomes a message");
             Attempt(region, entities.Game.Find(id)!);
@@ -157,15 +156,9 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
             pending.RetryTick = world.Tick + FailedRetryTicks;
     }
 
-    // A date far ahead is from before the clock was set back. Unsettled time ends no journey that was due to go on for long (rule F5).
-    private bool IsInTime(in Letter letter)
-    {
-        var left = letter.ExpiresAt - world.Date.ToUnixTimeMilliseconds();
-        return left > 0
-            ? left < 2 * (letter.Travels ? Letter.PostedMilliseconds : Letter.NearMilliseconds)
-            : -left < world.UnsettledTime.TotalMilliseconds &&
-                (letter.Kind == LetterKind.Returned || (letter.Travels && -left > Letter.NearMilliseconds));
-    }
+    // A crash in a database outage sets the running time back. A near message must not wait for all that time again.
+    private bool IsInTime(in Letter letter) => letter.ExpiresAt - world.RunningTime.ToUnixTimeMilliseconds() is > 0 and var left &&
+        (letter.Travels || left < 2 * Letter.NearMilliseconds);
 
     private bool IsKnown(in Letter letter) => letter.Kind is LetterKind.Near or LetterKind.Posted
         ? world.Game!.UndeliveredOf(letter.Number) is not null || !world.Game.ReceiversOf(letter.Number).IsEmpty

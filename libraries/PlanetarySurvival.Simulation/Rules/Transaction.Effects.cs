@@ -47,7 +47,7 @@ internal sealed partial class Transaction
     public override void RenewLifetime()
     {
         Require(_type?.Lifetime is not null, nameof(RenewLifetime), "a type that is declared with ExpiresAfter");
-        _components.SetExpiry(Expiry.After(_type!.Lifetime, world.Date));
+        _components.SetExpiry(Expiry.After(_type!.Lifetime, world.RunningTime));
     }
 
     public override void Linger(TimeSpan time)
@@ -137,7 +137,7 @@ internal sealed partial class Transaction
         Span<byte> block = stackalloc byte[ComponentBlock.EntityBytesMax];
         var length = 0;
         ComponentBlock.TrySet(block, ref length, component?.Number ?? 0, value);
-        Expiry.TrySet(block, ref length, Expiry.After(kind.Lifetime, world.Date));
+        Expiry.TrySet(block, ref length, Expiry.After(kind.Lifetime, world.RunningTime));
         _created.Add(EntityRecord.Spawned(_region.NextBody(), kind, place) with { Components = new EntityComponents(block[..length]) });
         _effects.Spawned++;
         return _created[^1].Body.Id;

@@ -17,6 +17,10 @@ internal sealed partial class Transaction
 
     public override EntityAddress SenderAddress => _trigger.Letter?.From ?? default;
 
+    private long PostedExpiry => world.RunningTime.ToUnixTimeMilliseconds() + Letter.PostedMilliseconds;
+
+    private long NearExpiry => world.RunningTime.ToUnixTimeMilliseconds() + Letter.NearMilliseconds;
+
     public override void Dig(WorldPosition place, double radiusMetres, PlayerId by) =>
         Edit(LetterKind.Dig, new PlaceOrder(place, By: by), radiusMetres);
 
@@ -43,8 +47,8 @@ internal sealed partial class Transaction
         var address = to.Place != default ? to : isRefund ? SenderAddress : to with { Place = _self.Place };
         var from = items.Units > 0 ? NamedSender ?? _self : _self;
         var letter = isPosted || isRefund
-            ? new Letter(LetterKind.Posted, message.Number, address, from, Now + Letter.PostedMilliseconds)
-            : new Letter(LetterKind.Near, message.Number, address, from, Now + Letter.NearMilliseconds);
+            ? new Letter(LetterKind.Posted, message.Number, address, from, PostedExpiry)
+            : new Letter(LetterKind.Near, message.Number, address, from, NearExpiry);
         letter = letter with { Item = items.Item, Units = items.Units };
         if (at is { } dueAt)
             SetTimer(letter, payload, message.Name, dueAt);
@@ -75,12 +79,7 @@ internal sealed partial class Transaction
             throw Exceeded($"sets the timer {name}, but {who} has used up its share of the region's timers");
         }
 
-        var timer = letter with
-        {
-            Kind = LetterKind.Timer,
-            ExpiresAt = Math.Max(dueAt, Now),
-            IsShort = dueAt <= Now + Lifetimes.ShortLifetime.TotalMilliseconds,
-        };
+        var timer = letter with { Kind = LetterKind.Timer, ExpiresAt = Math.Max(dueAt, Now) };
         _timers.Add(timer.Seal(_region.NextBody(), payload, _self.Place));
     }
 
@@ -121,8 +120,7 @@ internal sealed partial class Transaction
         if (!_entity.IsMessage || _trigger.Letter is not { Kind: not LetterKind.Returned, From: { Id.IsNone: false } sender })
             return false;
 
-        Send(new Letter(LetterKind.Returned, 0, sender, default, Now + Letter.PostedMilliseconds) { Item = item, Units = units }, [],
-            "items");
+        Send(new Letter(LetterKind.Returned, 0, sender, default, PostedExpiry) { Item = item, Units = units }, [], "items");
         return true;
     }
 
@@ -149,7 +147,7 @@ internal sealed partial class Transaction
     }
 
     private void Order(LetterKind kind, WorldPosition at, in PlaceOrder order) => Send(
-        new Letter(kind, 0, new EntityAddress { Place = at }, _self, Now + Letter.NearMilliseconds),
+        new Letter(kind, 0, new EntityAddress { Place = at }, _self, NearExpiry),
         order.Write(stackalloc byte[PlaceOrder.Bytes]), kind == LetterKind.Move ? "a teleport" : "a terrain edit");
 
     // Shares shrink as the region fills, so several busy senders leave room too. Each destination has its own, so that a closed region

@@ -135,7 +135,7 @@ internal sealed partial class Transaction
     // Its lifetime begins again, because it does not expire in a hand.
     private void Release(HandState held, EntityType type, WorldPosition place, Vector3 velocity)
     {
-        held.Components.SetExpiry(Expiry.After(type.Lifetime, world.Date));
+        held.Components.SetExpiry(Expiry.After(type.Lifetime, world.RunningTime));
         held.Components.Close(ComponentBlock.EntityBytesMax);
         var entity = EntityRecord.Of(new HeldEntity(held.Id, held.Type, held.Revision + 1, held.Components.Block), type, place);
         _created.Add(entity with { Body = entity.Body with { Velocity = velocity } });

@@ -88,7 +88,7 @@ internal sealed partial class Transaction
             CountRange(structure.Place.DistanceMetres(_self.Place));
         }
 
-        var letter = new Letter(kind, 0, structure, _self, Now + Letter.PostedMilliseconds) { Item = price.Item, Units = price.Units };
+        var letter = new Letter(kind, 0, structure, _self, PostedExpiry) { Item = price.Item, Units = price.Units };
         Send(letter, order.Write(stackalloc byte[StructureOrder.Bytes]), "an order for a structure");
     }
 }

@@ -25,9 +25,10 @@ public sealed record LoadDirectives(
 }
 
 /// <summary>Asks for the cells of the rows that are due by a time, in the order of their ids as signed numbers.</summary>
-/// <param name="DueBy">Milliseconds since 1970.</param>
+/// <param name="DueBy">The world's time, in milliseconds since 1970.</param>
+/// <param name="ExpiredBy">The running time.</param>
 /// <param name="After">The last cell of the previous page; none for the first.</param>
-internal readonly record struct DeadlinePage(long DueBy, RegionId After)
+internal readonly record struct DeadlinePage(long DueBy, long ExpiredBy, RegionId After)
 {
     public const int CellsMax = 64;
 

@@ -64,10 +64,10 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     public GameContent Content => Game?.Content ?? GameContent.Standard;
 
     /// <summary>The <see cref="Expiry"/> of what a handler puts down now.</summary>
-    public uint LootExpiry => Expiry.After(Game?.LootLifetime, Date);
+    public uint LootExpiry => Expiry.After(Game?.LootLifetime, RunningTime);
 
     /// <summary>The <see cref="Expiry"/> of what a player drops now.</summary>
-    public uint LitterExpiry => Expiry.After(Game?.LitterLifetime, Date);
+    public uint LitterExpiry => Expiry.After(Game?.LitterLifetime, RunningTime);
 
     public OutputBuffer Output { get; } = output;
 
@@ -93,8 +93,17 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>The world's time at the beginning of the tick (rule F5).</summary>
     public DateTimeOffset Date { get; set; }
 
-    /// <summary>The part of <see cref="Date"/> that may still turn out to be the error of a clock. It must destroy nothing.</summary>
-    public TimeSpan UnsettledTime { get; set; }
+    /// <summary>The part of <see cref="Date"/> in which the mesh did not run.</summary>
+    public TimeSpan Downtime { get; set; }
+
+    /// <summary>The time by which entities, item drops and messages expire.</summary>
+    public DateTimeOffset RunningTime => Date - Downtime;
+
+    /// <summary>How far <see cref="Date"/> is behind the mesh's time, as after a gap that no operator has confirmed.</summary>
+    public TimeSpan Lag { get; set; }
+
+    /// <summary>The mesh's time, for records that people read.</summary>
+    public DateTimeOffset TimeOfDay => Date + Lag;
 
     /// <summary>The time of day at the beginning of the tick, in ticks of a <see cref="Base"/> since 1970: machines work by it, on whichever server.</summary>
     public long Time { get; set; }
@@ -152,9 +161,6 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// Players with a client that went to another server, and until when this one still names them: the other's report may come a heartbeat later.
     /// </summary>
     public List<(PlayerId Player, uint UntilTick)> HandedOver { get; } = [];
-
-    /// <summary>Whether this server is configured with a journal. Without one, the replica alone makes writes durable.</summary>
-    public bool UsesJournal { get; set; }
 
     /// <summary>Whether the journal takes writes now.</summary>
     public bool HasJournal { get; set; }

@@ -91,6 +91,9 @@ public sealed record SaveRegion(RegionId Region, ulong Epoch, ulong Number, IRea
     /// <summary>Entries of other regions that must be in the database no later than this checkpoint (rule C1).</summary>
     public IReadOnlyList<LogPosition> Needs { get; init; } = [];
 
+    /// <summary>Needs that it has given up. The database is no consistent cut until it has these entries.</summary>
+    public IReadOnlyList<LogPosition> Gaps { get; init; } = [];
+
     /// <summary>It holds all item drops and structures and builds on nothing: other rows of them are deleted.</summary>
     public bool IsRewrite { get; init; }
 
@@ -253,8 +256,8 @@ public readonly record struct EntitySave(ulong Id, byte[]? State, RegionId Cell)
     /// <summary>Who dropped an item drop; none if that is not known. A structure's owner is in its state.</summary>
     public PlayerId DroppedBy { get; init; }
 
-    /// <summary>The deadline in a row that was read. Earlier releases write none.</summary>
-    internal long? DueAt { get; init; }
+    /// <summary>The deadline in a row that was read. Earlier releases wrote none, or another.</summary>
+    internal WakeTime WakeTime { get; init; }
 }
 
 /// <summary>How a <see cref="LoadRegion"/> ended.</summary>

@@ -33,7 +33,7 @@ internal sealed class StructureContents(ServerWorld world, MachineNetworks netwo
     public void Record(StructureEventKind kind, PlayerId player, ulong epoch, uint input, in EntityRecord structure, in Stock items) =>
         world.Output.Requests.Add(new StructureEvent(
             kind, player, epoch, input, structure.Owner, structure.Body.Id.Value, new Item((byte)structure.Item.Number),
-            structure.Body.Place, items, world.Date)
+            structure.Body.Place, items, world.TimeOfDay)
         {
             TypeName = structure.KindIn(world.Content)?.Name,
         });

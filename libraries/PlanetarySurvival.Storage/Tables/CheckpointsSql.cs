@@ -7,16 +7,17 @@ public static class CheckpointsSql
     public const string DeleteAllBodies = "DELETE FROM region_lumps WHERE region = ANY($1)";
 
     public const string ReadBodies =
-        "SELECT lump, state, region, coalesce(dropped_by, 0), due_at FROM region_lumps WHERE region = ANY($1) ORDER BY lump";
+        "SELECT lump, state, region, coalesce(dropped_by, 0), due_at, expires_at FROM region_lumps WHERE region = ANY($1) ORDER BY lump";
 
     public const string ReadSomeBodies = "SELECT region, lump, state FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
 
-    public const string DueCells = "SELECT DISTINCT region FROM region_lumps WHERE due_at <= $1 AND region > $2 ORDER BY region LIMIT $3";
+    public const string DueCells =
+        "SELECT DISTINCT region FROM region_lumps WHERE (due_at <= $1 OR expires_at <= $2) AND region > $3 ORDER BY region LIMIT $4";
 
     public const string InsertBodiesWithDeadlines =
         """
-        INSERT INTO region_lumps (region, lump, state, dropped_by, due_at)
-        SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4), unnest($5))
+        INSERT INTO region_lumps (region, lump, state, dropped_by, due_at, expires_at)
+        SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4), unnest($5), unnest($6))
         """;
 
     // Who owns the region by now has written nothing yet: it waits, perhaps for several that had its space. Of an open region the owner itself is asked, not an
@@ -44,6 +45,17 @@ public static class CheckpointsSql
         ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, number = excluded.number, server = excluded.server, journal = excluded.journal,
             transfers = excluded.transfers, heir_server = excluded.heir_server, heir_incarnation = excluded.heir_incarnation, heir_epoch = excluded.heir_epoch
         """;
+
+    public const string MarkGap =
+        """
+        INSERT INTO checkpoint_gaps (region, neighbour, epoch, number, marked_at) VALUES ($1, $2, $3, $4, now())
+        ON CONFLICT (region, neighbour) DO UPDATE SET epoch = excluded.epoch, number = excluded.number, marked_at = excluded.marked_at
+        """;
+
+    public const string ReadGaps = "SELECT neighbour, epoch, number, marked_at FROM checkpoint_gaps";
+
+    public const string ReadPositionsWithForfeits =
+        "SELECT region, epoch, number, forfeited_at FROM region_journals WHERE region = ANY($1)";
 
     public const string ReadPositions = "SELECT region, epoch, number FROM region_journals WHERE region = ANY($1)";
 

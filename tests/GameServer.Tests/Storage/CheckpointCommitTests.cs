@@ -34,6 +34,18 @@ public sealed class CheckpointCommitTests(WorldDatabase world) : IClassFixture<W
         Assert.Equal(("4", "5 7"), (visibleEarly, await NumbersAsync()));
     }
 
+    [Theory]
+    [InlineData(SaveOutcome.Committed)]
+    [InlineData(SaveOutcome.Held)]
+    public async Task A_checkpoint_that_has_given_up_a_neighbour_marks_the_gap(SaveOutcome outcome)
+    {
+        var save = Save(_a, 1) with { Gaps = [At(_b, 20)], Needs = outcome == SaveOutcome.Held ? [At(_c, 1)] : [] };
+
+        Assert.Equal(outcome, (await SaveAsync(save)).Outcome);
+
+        Assert.Equal(20, await world.ScalarAsync<long>($"SELECT number FROM checkpoint_gaps WHERE neighbour = {(long)_b.Packed}"));
+    }
+
     [Fact]
     public async Task Checkpoints_that_need_each_other_are_committed_together_with_all_their_rows()
     {

@@ -55,12 +55,12 @@ public sealed class DirectiveTablesTests
         await batch.ExecuteNonQueryAsync();
         var request = new LoadDirectives([], [], [])
         {
-            Deadlines = new(4000, default),
+            Deadlines = new(4000, 0, default),
             Subscribed = [(drop.Cell, drop.Id), (old.Cell, 77)],
         };
 
         var first = await new DirectiveTables(database).ReadAsync(request, default);
-        var next = await new DirectiveTables(database).ReadAsync(request with { Deadlines = new(4000, timers[0].Cell) }, default);
+        var next = await new DirectiveTables(database).ReadAsync(request with { Deadlines = new(4000, 0, timers[0].Cell) }, default);
 
         Assert.Equal([old.Cell, timers[0].Cell, timers[1].Cell], first.DueCells);
         Assert.Equal([timers[1].Cell], next.DueCells);

@@ -31,6 +31,7 @@ public sealed class WorldDatabase : IAsyncLifetime
         await ExecuteAsync("CREATE TABLE bans (player INT8 PRIMARY KEY, until TIMESTAMPTZ)");
         await ExecuteAsync("CREATE TABLE region_fences (region INT8 PRIMARY KEY, epoch INT8, incarnation UUID, updated_at TIMESTAMPTZ)");
         await new MigrationRun(Source, "GameServer", Migration.ReadAll(typeof(PlayerTable).Assembly)).ApplyAsync(default);
+        await RunningTime.RecordAsync(ConnectionString);
     }
 
     public async ValueTask DisposeAsync()

@@ -19,7 +19,7 @@ public sealed class WrongClockTests : IAsyncDisposable
     public WrongClockTests() => _mesh = new() { Servers = 2, HasOneCoordinator = true, HasPlay = false, Customize = UseClocks };
 
     [Fact]
-    public async Task No_wrong_clock_deletes_an_item_drop_and_a_week_off_does()
+    public async Task No_wrong_clock_deletes_an_item_drop_and_a_long_gap_waits_for_an_operator()
     {
         SystemPart.RequireLinux();
         var source = SourceRoot.Find("tests", "Integration.Tests", "Disasters", "clock.c");
@@ -32,16 +32,16 @@ public sealed class WrongClockTests : IAsyncDisposable
         await AssertDropStaysAsync("one");
 
         SetClocks(hours: 8, Machines);
-        await UntilLoggedAsync(" s ahead of it", "+28");
+        await UntilLoggedAsync(" s ahead of the world", "+28");
         await AssertDropStaysAsync("all");
 
-        await _mesh.RestartAsync(meanwhile: () => SetClocks(hours: 16, Machines));
-        await UntilLoggedAsync(" s of downtime expire nothing", " 28");
+        await _mesh.RestartAsync(meanwhile: () => SetClocks(hours: 300 * 24, Machines));
+        await UntilLoggedAsync("'ops clock confirm'", "+300.0 days");
         await AssertDropStaysAsync("all-at-start");
 
-        _mesh.Settings.Add(("mesh-coordinator-0", "Planning__DowntimeCountsAfter", "00:00:02"));
-        await _mesh.RestartAsync(meanwhile: () => SetClocks(hours: 7 * 24, Machines));
-        await Wait.UntilAsync(async () => await CountDropsAsync() == 0, "the drop expires");
+        Assert.Contains("The world's time went from", await _mesh.OpsAsync("clock", "confirm"));
+        Assert.Contains("\"needs_confirmation\": false", await _mesh.OpsAsync("clock", "show", "--json"));
+        await AssertDropStaysAsync("confirmed");
     }
 
     public async ValueTask DisposeAsync()

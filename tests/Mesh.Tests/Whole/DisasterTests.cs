@@ -66,13 +66,13 @@ public sealed class DisasterTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_region_stops_waiting_for_a_neighbour_that_is_lost_with_its_replica()
+    public void A_region_stops_waiting_for_a_neighbour_that_is_lost_with_its_replica_and_marks_the_gap()
     {
         var dropped = Enumerable.Range(1, SeedsMax).Any(seed =>
         {
             var mesh = new WholeMesh(seed, servers: 4) { MoreDiggers = 2, ForfeitsLostMachines = true };
             Assert.Null(mesh.Run(24 * Timeline.Second, _ => LoseAwaitedRegion(mesh)));
-            return mesh.Figures.ContainsKey("dependencies dropped");
+            return mesh.Figures.ContainsKey("dependencies dropped") && mesh.Database.HasGaps;
         });
 
         Assert.True(dropped);

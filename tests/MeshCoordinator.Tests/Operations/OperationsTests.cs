@@ -69,7 +69,8 @@ public sealed class OperationsTests
         var paths = (await GetAsync(http, new Uri(new Uri(mesh), "/openapi/v1.json").ToString())).GetProperty("paths").EnumerateObject().ToList();
         Assert.Equal(
             [
-                "/v1/gossip", "/v1/mesh/balancing/pause", "/v1/mesh/forfeit", "/v1/mesh/handlers", "/v1/mesh/handlers/{name}/off",
+                "/v1/gossip", "/v1/mesh/balancing/pause", "/v1/mesh/clock", "/v1/mesh/clock/confirmation",
+                "/v1/mesh/forfeit", "/v1/mesh/handlers", "/v1/mesh/handlers/{name}/off",
                 "/v1/mesh/isolations", "/v1/mesh/isolations/{id}", "/v1/mesh/map",
                 "/v1/mesh/plan", "/v1/mesh/regions", "/v1/mesh/regions/{region}",
                 "/v1/mesh/regions/{region}/forfeit", "/v1/mesh/servers", "/v1/mesh/servers/{server}/drain",

@@ -8,27 +8,6 @@ namespace PlanetarySurvival.Ops.Tests.Backups;
 /// <summary>The commands on a real PostgreSQL.</summary>
 public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<BackedUpWorld>
 {
-    /// <summary>To the world, this machine's clock and the database's have both jumped ahead by a year.</summary>
-    [Fact]
-    public async Task Backups_are_pruned_by_the_worlds_time()
-    {
-        var (database, place) = (await world.CreateAsync(), world.NewPlace());
-        var old = Path.Combine(Directory.CreateDirectory(place).FullName, BackupPlace.NameOf(DateTimeOffset.UtcNow.AddDays(-366)));
-        await File.WriteAllTextAsync(old, "a backup");
-        await BackedUpWorld.ExecuteAsync(database, """
-            CREATE TABLE IF NOT EXISTS world_clock (
-                id INT4 PRIMARY KEY, world_at TIMESTAMPTZ, settled_at TIMESTAMPTZ, saved_at TIMESTAMPTZ, set_back_at TIMESTAMPTZ);
-            INSERT INTO world_clock VALUES (1, now() - INTERVAL '365 days', now() - INTERVAL '365 days', now(), NULL)
-            """);
-
-        await world.OpsAsync("backup", "--database", database, "--to", place, "--keep-days", "30");
-        Assert.True(File.Exists(old));
-
-        await BackedUpWorld.ExecuteAsync(database, "UPDATE world_clock SET settled_at = settled_at + INTERVAL '30 days'");
-        await world.OpsAsync("backup", "--database", database, "--to", place, "--keep-days", "30");
-        Assert.False(File.Exists(old));
-    }
-
     [Fact]
     public async Task What_is_backed_up_while_the_world_goes_on_is_of_one_moment_and_comes_back()
     {

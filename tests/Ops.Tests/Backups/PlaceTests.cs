@@ -27,7 +27,7 @@ public sealed class PlaceTests : IAsyncLifetime
     [InlineData("s3://backups/worlds/one")]
     [InlineData("s3://backups")]
     [InlineData(null)]
-    public async Task Backups_are_written_listed_read_and_deleted_but_never_the_newest_nor_files_of_others(string? bucket)
+    public async Task Backups_are_written_listed_read_and_deleted_but_never_the_newest_ones_nor_files_of_others(string? bucket)
     {
         var place = BackupPlace.Parse(bucket ?? Path.Combine(_folder, "new", "folder"));
         var times = Enumerable.Range(1, 5).Select(day => new DateTimeOffset(2026, 12, day, 2, 0, 0, TimeSpan.Zero)).ToArray();
@@ -40,10 +40,11 @@ public sealed class PlaceTests : IAsyncLifetime
         await place.ReadAsync(names[1], Path.Combine(_folder, "back"), default);
         Assert.Equal(names[1], await File.ReadAllTextAsync(Path.Combine(_folder, "back"), TestContext.Current.CancellationToken));
 
-        Assert.Equal(2, await place.DeleteOldAsync(times[2], default));
+        // At first the last two are dated in the future, as by a wrong clock.
+        Assert.Equal(0, await place.DeleteOldAsync(times[2], now: times[2], default));
+        Assert.Equal(1, await place.DeleteOldAsync(times[1], now: times[4], default));
+        Assert.Equal(1, await place.DeleteOldAsync(times[4].AddYears(1), now: times[4].AddYears(2), default));
         Assert.Equal(names[2..], await place.ListAsync(default));
-        Assert.Equal(2, await place.DeleteOldAsync(times[4].AddYears(1), default));
-        Assert.Equal(names[4..], await place.ListAsync(default));
         await place.ReadAsync("README", Path.Combine(_folder, "readme"), default);
     }
 

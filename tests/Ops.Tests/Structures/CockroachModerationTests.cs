@@ -85,7 +85,7 @@ public sealed class CockroachModerationTests
         foreach (var (player, number) in ((long, long)[])[(1, 1), (1, 2), (1, 3), (1, 3), (2, 1)])
             await database.ChangeRowsAsync(MailSql.Import, [player, number, $"order-{number}", Nothing(), DateTime.UtcNow], default);
 
-        var request = new LoadDirectives([Ada], [], []) { Deadlines = new(long.MaxValue, default), Subscribed = [(default, 1)] };
+        var request = new LoadDirectives([Ada], [], []) { Deadlines = new(long.MaxValue, 0, default), Subscribed = [(default, 1)] };
         var directives = await new DirectiveTables(database).ReadAsync(request, default);
 
         Assert.Equal(3ul, Assert.Single(directives.Mail).Number);

@@ -6,6 +6,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -29,6 +30,7 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
     public static async Task<LitteredWorld> FillAsync(string address)
     {
         var world = new LitteredWorld(address);
+        await RunningTime.RecordAsync(address);
         await new WorldCheck(world.Source, new Planet(7, 8000), GameContent.Standard).FindConflictsAsync(default);
         await world.ScalarAsync("INSERT INTO accounts (player, name, name_key, password) VALUES (1, 'Ada', 'ada', ''), (2, 'Ben', 'ben', '')");
         await world.SaveAsync([Storage(1, Ben), Drop(2, Ben), Storage(3, Ada), Drop(4, Ada), Drop(5, default), Drop(6, default)]);

@@ -63,7 +63,7 @@ public class OwnedRegionTests
     [Fact]
     public void Nothing_is_safe_by_the_journal_unless_recovery_is_sure_to_read_it()
     {
-        var region = Of(Region().View, usesJournal: true);
+        var region = Of(Region().View);
         region.Log.SendTo(new Heir("game-server-1", Backup));
         region.Log.BeginJournal();
         Flush(region, new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1)), tick: 1);
@@ -162,10 +162,10 @@ public class OwnedRegionTests
         Id, 1, "game-server-0", Guid.NewGuid(), "game-server-1", Backup, BackupSynced: true, Open: true, Moving: false));
 
     /// <summary>A loaded region on a server that has nothing else.</summary>
-    internal static OwnedRegion Of(RegionView view, bool usesJournal = false)
+    internal static OwnedRegion Of(RegionView view)
     {
         var field = new VoxelField(new Planet(7, 8000), chunksMax: 1);
-        var world = new ServerWorld(view.Owner!, view.OwnerIncarnation, field, new SimulationOptions(), new OutputBuffer()) { UsesJournal = usesJournal };
+        var world = new ServerWorld(view.Owner!, view.OwnerIncarnation, field, new SimulationOptions(), new OutputBuffer());
         var region = new OwnedRegion(view, world);
         region.Lifecycle.CompleteLoad();
         return region;

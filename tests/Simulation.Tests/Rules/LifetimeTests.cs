@@ -4,32 +4,30 @@ using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 
-/// <summary>Downtime that may still turn out to be a wrong clock destroys nothing (rule F5).</summary>
+/// <summary>Time in which the mesh did not run destroys nothing (rule F5).</summary>
 public sealed class LifetimeTests
 {
-    [Theory]
-    [InlineData(360, 1)]
-    [InlineData(1, 0)]
-    public void Unsettled_time_ends_only_what_is_short_lived(int minutes, int unitsLeft)
+    [Fact]
+    public void An_item_drop_lives_for_its_time_whatever_stops_come_before_and_during_it()
     {
-        var rig = Perform(TimeSpan.FromMinutes(minutes), static c => c.DropInventory(), out _);
+        var rig = Perform(TimeSpan.FromMinutes(1), static c => c.DropInventory(), out _);
 
-        PassUnsettled(rig, TimeSpan.FromHours(8));
-        Assert.Equal(unitsLeft, rig.Units("brick"));
+        Stop(rig, TimeSpan.FromHours(8));
+        Assert.Equal(1, rig.Units("brick"));
 
-        rig.Owner.World.UnsettledTime = default;
+        rig.Later += TimeSpan.FromMinutes(1);
         rig.RunUntil(() => rig.Units("brick") == 0, seconds: 1);
     }
 
     [Fact]
-    public void Unsettled_time_sends_no_post_back()
+    public void A_stop_sends_no_post_back()
     {
         var rig = Perform(TimeSpan.FromHours(6), static c => c.Post(new PlayerId(404), new Knock(), "brick", 1), out var sender);
 
-        PassUnsettled(rig, TimeSpan.FromDays(40));
+        Stop(rig, TimeSpan.FromDays(40));
         Assert.Equal(0u, sender["brick"]);
 
-        rig.Owner.World.UnsettledTime = default;
+        rig.Later += TimeSpan.FromDays(30);
         rig.RunUntil(() => sender["brick"] == 1, seconds: 3);
     }
 
@@ -41,14 +39,16 @@ public sealed class LifetimeTests
             game.OnAction<Act>((c, _) => act(c));
             game.OnUndelivered<Knock>(static (_, _) => { });
         })));
+        Stop(rig, TimeSpan.FromDays(100));
         player = rig.Join(GameRig.Beside(10, 10), items: ("brick", 1));
         Assert.Equal(ActionRefusal.None, player.Perform(new Act()));
         return rig;
     }
 
-    private static void PassUnsettled(GameRig rig, TimeSpan downtime)
+    private static void Stop(GameRig rig, TimeSpan downtime)
     {
-        rig.Later = rig.Owner.World.UnsettledTime = downtime;
+        rig.Later += downtime;
+        rig.Owner.World.Downtime += downtime;
         rig.Run(3 * ProtocolLimits.TickRate);
     }
 

@@ -56,17 +56,12 @@ public sealed class TimerTests
     }
 
     [Fact]
-    public void A_region_that_was_off_for_a_week_fires_a_few_timers_in_each_tick_once_that_time_has_settled()
+    public void A_region_that_was_off_for_a_week_fires_a_few_timers_in_each_tick()
     {
         var rig = new GameRig(Game, [Bell(), .. Timers(DormantRecords.TimersMax - 1, new Ring(0))]);
-        var player = rig.Join(Meadow);
-        rig.Later = rig.Owner.World.UnsettledTime = TimeSpan.FromDays(7);
+        rig.Join(Meadow);
 
-        player.Perform(new Set(1, 500, 0));
-        rig.Run(Second);
-        Assert.Equal((1, 0), (player.Own<Rings>().Count, Rung(rig)));
-
-        rig.Owner.World.UnsettledTime = TimeSpan.Zero;
+        rig.Later = rig.Owner.World.Downtime = TimeSpan.FromDays(7);
         rig.Run(10);
         Assert.Equal(80, Rung(rig));
         rig.Run(6 * Second);

@@ -72,16 +72,18 @@ public sealed class DeadlineTests
     }
 
     [Fact]
-    public void A_short_timer_wakes_its_region_while_downtime_is_unsettled()
+    public void A_stop_wakes_the_region_of_a_timer_but_not_that_of_a_lifetime()
     {
         _mesh.UsesTrueTime = false;
         _mesh.Run(5 * Second);
-        _mesh.RestartAfter(TimeSpan.FromDays(7));
-        Store(new Letter(LetterKind.Timer, 1, Tower, default, Now + 10_000) { IsShort = true }.Seal(new BodyId(7), [], Somewhere(0)));
+        var inAnHour = _mesh.Time.AddHours(1);
+        Store(new Letter(LetterKind.Timer, 1, Tower, default, inAnHour.ToUnixTimeMilliseconds()).Seal(new BodyId(7), [], Somewhere(0)));
+        Store(EntityRecord.Spawned(new BodyId(8), Game.TypeOf(2)!, Somewhere(1)).ExpiringAt((uint)inAnHour.ToUnixTimeSeconds()));
 
-        _mesh.Run(25 * Second);
+        _mesh.RestartAfter(TimeSpan.FromHours(8));
+        _mesh.Run(20 * Second, () => Assert.False(IsActive(Somewhere(1))));
 
-        Assert.Equal((1, 7), (Rung(), (int)Math.Round(_mesh.Servers.Values.First().World.UnsettledTime.TotalDays)));
+        Assert.Equal(1, Rung());
     }
 
     [Fact]

@@ -43,7 +43,7 @@ public class FactoryTests
     [InlineData("where four regions meet", 3, 82)]
     public void Who_comes_back_finds_what_was_made_meanwhile(string site, int servers, int secondsToCatchUp)
     {
-        var mesh = new Scenario(servers, seed: 52);
+        var mesh = new Scenario(servers, seed: 52, hasDisks: true);
         var factory = Build(mesh, site);
         factory.Put(200);
         factory.Leave();

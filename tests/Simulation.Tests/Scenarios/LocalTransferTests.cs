@@ -11,7 +11,7 @@ public sealed class LocalTransferTests
 {
     private static readonly RegionId SourceId = new(0, -1, 4, 0);
 
-    private readonly Scenario _mesh = new(servers: 3, seed: 1);
+    private readonly Scenario _mesh = new(servers: 3, seed: 1, hasDisks: true);
     private readonly ScriptedPlayer _client;
 
     public LocalTransferTests()
@@ -31,8 +31,8 @@ public sealed class LocalTransferTests
         _mesh.Kill(lost);
         _mesh.RunUntil(() => Source.View is { BackupSynced: true, Backup: var backup } && backup != lost);
 
-        _mesh.Move(SourceId);
-        _mesh.Run(200);
+        _mesh.Kill(Source.View.Owner!);
+        _mesh.RunUntil(() => _mesh.Acting().Any(owned => owned.Region.Id == SourceId));
 
         Assert.Equal((2ul, _client.Id), (Source.Epoch, Assert.Single(Source.Records()).Id));
     }

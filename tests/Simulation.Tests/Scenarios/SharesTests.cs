@@ -181,7 +181,7 @@ public class SharesTests
     [InlineData(-3)]
     public void Digging_up_what_was_filled_in_earns_nothing(double z)
     {
-        var mesh = new Scenario(servers: 2, seed: 79);
+        var mesh = new Scenario(servers: 2, seed: 79, hasDisks: true);
         var player = new Settler(mesh, 1);
         player.Stand(200, z);
         var place = Settler.Ground(mesh, 200, z + 4.5).Offset(0, 300, 0);

@@ -157,7 +157,7 @@ public class TradersTests
         var swapped = new HashSet<bool>();
         for (var moment = PlayerAction.TicksBetween; moment < 55; moment += Soak.Or(9, 1))
         {
-            var mesh = new Scenario(servers: 3, seed: moment) { LinkTicksMax = 2 };
+            var mesh = new Scenario(servers: 3, seed: moment, hasDisks: true) { LinkTicksMax = 2 };
             var (ada, bob) = !overFace ? Together(mesh, 20, 22) : moment % 2 == 0 ? Together(mesh, 0.6f, -1.8f) : Together(mesh, 1.8f, -0.6f);
             var (offers, accepts) = ((uint)ada.Made + PlayerAction.TicksBetween, (uint)bob.Made + PlayerAction.TicksBetween + 26);
             ada.Behaviour = sequence => sequence == offers || sequence == offers + 20 ? Input(PlayerAction.Trade(bob.Id, Iron, Motors)) : default;
@@ -180,7 +180,7 @@ public class TradersTests
         {
             for (var moment = 40; moment < 44; moment++)
             {
-                var mesh = new Scenario(servers: 3, seed: moment) { LinkTicksMax = 2 };
+                var mesh = new Scenario(servers: 3, seed: moment, hasDisks: true) { LinkTicksMax = 2 };
                 var (ada, bob) = Together(mesh, 0.8f, 1.8f);
                 var (home, offers, digs, accepts) = (ada.Last.Region, (uint)ada.Made + 15, (uint)ada.Made + leaves, (uint)bob.Made + 40);
                 ada.Behaviour = sequence => sequence == offers ? Input(PlayerAction.Trade(bob.Id, Iron, Motors))
@@ -232,7 +232,11 @@ public class TradersTests
         foreach (var seed in seeds)
         {
             var random = new Random(seed);
-            var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            var mesh = new Scenario(servers: 3, seed, hasDisks: true)
+            {
+                LinkTicksMax = random.Next(0, 6),
+                DatabaseTicksMax = random.Next(1, 10),
+            };
             var (ada, bob) = Together(mesh, 1, -1);
             var before = mesh.Material();
             Trader(ada, bob);

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// </summary>
 public sealed class TransferRulesTests
 {
-    private readonly Scenario _mesh = new(servers: 3, seed: 1);
+    private readonly Scenario _mesh = new(servers: 3, seed: 1, hasDisks: true);
     private readonly ScriptedPlayer _client;
     private readonly HashSet<(PeerFrameKind Kind, string? From, string? To)> _held = [];
     private readonly List<(PeerFrameKind Kind, string From, string To, byte[] Frame)> _sent = [];

@@ -2,18 +2,13 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
-/// <summary>The world's time, by which things expire (rule F5). <c>LifetimeTests</c> has what it does to them.</summary>
+/// <summary>The world's time and the running time (rule F5). <c>LifetimeTests</c> has what they do to things.</summary>
 public sealed class WorldTimeTests
 {
     private const int Second = ProtocolLimits.TickRate;
     private const string Everything = "game- mesh- database";
 
-    private static readonly TimeSpan Week = TimeSpan.FromDays(7);
-
-    private readonly Scenario _mesh = new(servers: 2, seed: 3, planning: new() { DowntimeCountsAfter = TimeSpan.FromSeconds(15) })
-    {
-        UsesTrueTime = false,
-    };
+    private readonly Scenario _mesh = new(servers: 2, seed: 3) { UsesTrueTime = false };
 
     public WorldTimeTests() => _mesh.Run(3 * Second);
 
@@ -46,28 +41,51 @@ public sealed class WorldTimeTests
     }
 
     [Fact]
-    public void A_start_with_every_clock_ahead_settles_nothing_if_they_are_corrected_soon()
+    public void A_start_with_every_clock_a_year_ahead_moves_neither_time_and_a_late_correction_mends_all()
     {
-        _mesh.RestartAfter(TimeSpan.Zero, () => SetClocks(Everything, 8));
-        RunWithTrueTime(8);
-        Assert.All(_mesh.Servers.Values, server => Assert.Equal(8, server.World.UnsettledTime.TotalHours, 0.01));
+        _mesh.RestartAfter(TimeSpan.Zero, () => SetClocks(Everything, 9000));
+        RunWithTrueTime(10);
 
         SetClocks(Everything, 0);
 
-        RunWithTrueTime(20);
+        RunWithTrueTime(5);
         Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (server.World.Date - _mesh.Time).TotalSeconds, 1.0));
     }
 
     [Fact]
-    public void A_week_off_counts_once_the_clocks_have_had_time_to_be_corrected()
+    public void A_stop_of_up_to_a_day_passes_for_the_game_but_not_for_lifetimes()
     {
-        _mesh.RestartAfter(Week);
-        _mesh.Run(8 * Second);
-        Assert.All(_mesh.Servers.Values, server => Assert.Equal(7, server.World.UnsettledTime.TotalDays, 0.01));
+        _mesh.RestartAfter(TimeSpan.FromHours(23));
 
-        _mesh.Run(10 * Second);
+        RunWithTrueTime(10, runningOff: -23);
+    }
 
-        RunWithTrueTime(1);
+    [Fact]
+    public void After_a_longer_stop_the_world_goes_on_from_there_until_an_operator_confirms_the_gap()
+    {
+        _mesh.RestartAfter(TimeSpan.FromHours(25));
+        RunWithTrueTime(10, worldOff: -25, runningOff: -25);
+        _mesh.Mesh.Elect(1);
+        RunWithTrueTime(5, worldOff: -25, runningOff: -25);
+        Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (server.World.TimeOfDay - _mesh.Time).TotalSeconds, 1.0));
+
+        Assert.True(_mesh.Mesh.Coordinators[1].Desk.TryLead((_, memory, _) => memory.WorldClock.Confirm()));
+        _mesh.Run(2 * Second);
+
+        RunWithTrueTime(5, runningOff: -25);
+    }
+
+    [Theory]
+    [InlineData(1, 1, 1)]
+    [InlineData(3600, 3600, 0)]
+    [InlineData(100_000, 0, 0)]
+    public void A_suspended_machine_is_a_stop(int seconds, int worldSeconds, int runningSeconds)
+    {
+        var before = _mesh.Time;
+
+        var after = new MeshCoordinator.Planning.WorldTime(before, before).After(TimeSpan.FromSeconds(seconds));
+
+        Assert.Equal((before.AddSeconds(worldSeconds), before.AddSeconds(runningSeconds)), (after.Now, after.Running));
     }
 
     [Fact]
@@ -89,11 +107,14 @@ public sealed class WorldTimeTests
             _mesh.Mesh.Time.DateErrors[name] = TimeSpan.FromHours(hours);
     }
 
-    /// <summary>No region ever runs with a settled time that is off by more than a restart takes.</summary>
-    private void RunWithTrueTime(int seconds)
+    /// <summary>No region ever runs with times that are off by more than a restart takes, and than so many hours.</summary>
+    private void RunWithTrueTime(int seconds, int worldOff = 0, int runningOff = 0)
     {
-        _mesh.Run(seconds * Second, () => Assert.All(
-            _mesh.Acting(), owned => Assert.InRange((owned.World.Date - owned.World.UnsettledTime - _mesh.Time).TotalSeconds, -6, 1)));
+        _mesh.Run(seconds * Second, () => Assert.All(_mesh.Acting(), owned =>
+        {
+            Assert.InRange((owned.World.Date - _mesh.Time.AddHours(worldOff)).TotalSeconds, -8, 1);
+            Assert.InRange((owned.World.RunningTime - _mesh.Time.AddHours(runningOff)).TotalSeconds, -8, 1);
+        }));
         Assert.Equal(8, _mesh.Acting().Count());
     }
 }

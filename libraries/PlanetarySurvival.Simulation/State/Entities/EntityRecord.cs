@@ -78,14 +78,13 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         : HasBody ? Expiry.In(components.Bytes)
         : Expiry.Never;
 
-    /// <summary>
-    /// When it needs its region to be active, in milliseconds since 1970; null if never. Item drops can wait for a visitor.
-    /// </summary>
-    public long? DueAt => Kind switch
+    /// <summary>Item drops have none: they can wait for a visitor.</summary>
+    public WakeTime WakeTime => Kind switch
     {
-        RecordKind.Timer => Envelope.Of(Components).ExpiresAt,
-        RecordKind.Message => Letter.Of(this) is { Kind: not LetterKind.Unknown } letter ? letter.IsWaiting ? letter.ExpiresAt : 0 : null,
-        _ => IsOfGame && ExpiresAt is not Expiry.Never and var seconds ? 1000L * seconds : null,
+        RecordKind.Timer => new(DueAt: Envelope.Of(Components).ExpiresAt),
+        RecordKind.Message => Letter.Of(this) is not { Kind: not LetterKind.Unknown } letter ? default
+            : letter.IsWaiting ? new(ExpiresAt: letter.ExpiresAt) : new(DueAt: 0),
+        _ => IsOfGame && ExpiresAt is not Expiry.Never and var seconds ? new(ExpiresAt: 1000L * seconds) : default,
     };
 
     /// <summary>Whether it is neither a rigid body nor a structure.</summary>

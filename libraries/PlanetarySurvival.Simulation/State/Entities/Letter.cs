@@ -11,11 +11,11 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="Number">The game's message; 0 for the other kinds.</param>
 /// <param name="To">The recipient, and the place around which it is looked for.</param>
 /// <param name="From">The sender.</param>
-/// <param name="ExpiresAt">When it becomes undelivered, or when a timer is due, in milliseconds since 1970.</param>
+/// <param name="ExpiresAt">The running time at which it becomes undelivered, or the world's time of a timer, in milliseconds.</param>
 /// <remarks>
 /// A near message without items is an <see cref="Envelope"/> and its payload, and its entity type is its number. Anything else has the type
 /// 256, and these fields before the payload: Kind (1), Number (1), Flags (1), Item (2),
-/// Units (4), and the place (24) and named type (2) of To and then of From. The flags are 1: IsWaiting, 2: WasTimer and 4: IsShort.
+/// Units (4), and the place (24) and named type (2) of To and then of From. The flags are 1: IsWaiting and 2: WasTimer; 4 is ignored.
 /// </remarks>
 internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddress To, EntityAddress From, long ExpiresAt)
 {
@@ -34,9 +34,6 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
 
     /// <summary>Whether it is a timer that has become due.</summary>
     public bool WasTimer { get; init; }
-
-    /// <summary>Whether it is a timer that was set for no longer than unsettled time lasts (rule F5).</summary>
-    public bool IsShort { get; init; }
 
     /// <summary>
     /// Whether it was undelivered, and is on its way to the place where it was sent. It has no recipient, so it expires there.
@@ -71,7 +68,6 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
             Units = units,
             IsWaiting = (flags & 1) != 0,
             WasTimer = (flags & 2) != 0,
-            IsShort = (flags & 4) != 0,
         };
         return reader.Failed || message.Type > Type || kind > LetterKind.Build ||
             item.Number is >= Inventory.ItemCount and < ItemId.BagMin
@@ -98,7 +94,7 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
         var writer = new WireWriter(bytes);
         writer.Byte((byte)Kind);
         writer.Byte(Number);
-        writer.Byte((byte)((IsWaiting ? 1 : 0) | (WasTimer ? 2 : 0) | (IsShort ? 4 : 0)));
+        writer.Byte((byte)((IsWaiting ? 1 : 0) | (WasTimer ? 2 : 0)));
         writer.UInt16(Item.Number);
         writer.UInt32(Units);
         Write(ref writer, To);

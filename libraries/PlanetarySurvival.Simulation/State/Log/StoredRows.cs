@@ -15,11 +15,13 @@ internal static class StoredRows
             $"Row {(long)row.Id} of region_lumps is malformed, or holds an item or structure that the content does not define.");
     }
 
-    /// <summary>The <see cref="EntityRecord.DueAt"/> of a row that is written. One that cannot be read has none.</summary>
-    public static long? DueAt(EntitySave row)
+    /// <summary>The <see cref="EntityRecord.WakeTime"/> of a row that is written. One that cannot be read has none.</summary>
+    public static WakeTime WakeTimeOf(EntitySave row)
     {
         var reader = new WireReader(row.State);
-        return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is var entity && reader.Complete ? entity.DueAt : null;
+        return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is var entity && reader.Complete
+            ? entity.WakeTime
+            : default;
     }
 
     public static InvalidDataException Unreadable(ChunkId chunk) =>

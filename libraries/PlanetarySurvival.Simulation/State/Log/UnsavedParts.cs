@@ -22,6 +22,9 @@ internal sealed class UnsavedParts
     /// <summary>By other region, the newest entry that these changes depend on, and the own entry at which that began (rule C1).</summary>
     public Dictionary<RegionId, (LogPosition Position, ulong Number)> Needs { get; } = [];
 
+    /// <summary>By other region, the needs that were given up since the last committed checkpoint (rule C1).</summary>
+    public Dictionary<RegionId, LogPosition> Gaps { get; } = [];
+
     public bool Any => Chunks.Count + Entities.Count > 0;
 
     /// <summary>Records a <see cref="LogEntryKind.Dependency"/> of a region.</summary>

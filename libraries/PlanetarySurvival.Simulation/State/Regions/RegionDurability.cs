@@ -29,7 +29,7 @@ internal sealed class RegionDurability(OwnedRegion region, ServerWorld world)
     public ulong DatabaseNumber { get; private set; }
 
     /// <summary>Whether replica and journal make a write durable before it is saved.</summary>
-    public bool IsDurableWithoutDatabase => HasInSyncReplica && (!world.UsesJournal || (_log.JournalCounts && IsJournalNamed));
+    public bool IsDurableWithoutDatabase => HasInSyncReplica && _log.JournalCounts && IsJournalNamed;
 
     /// <summary>Whether the map records the present replica as in sync.</summary>
     public bool HasInSyncReplica => region.View.BackupSynced && _log.Backup == region.View.BackupIncarnation;
@@ -195,6 +195,8 @@ internal sealed class RegionDurability(OwnedRegion region, ServerWorld world)
         DatabaseNumber = save.Number;
         (SavedJournals, SavedTransfers, IsDatabaseSlow) = ((save.Journal, save.Heir), save.Transfers, false);
         region.Unsaved.Saved(save.Number);
+        if (save.Gaps.Count > 0 && save.Gaps.SequenceEqual(region.Unsaved.Gaps.Values))
+            region.Unsaved.Gaps.Clear();
         region.RecentSaves.Committed(save, world.Tick);
         var position = new LogPosition(region.Id, region.Epoch, save.Number);
         if (region.Lifecycle.IsLogClosed)
