@@ -354,6 +354,9 @@ public sealed class Simulation
             case PeerFrameKind.Chat or PeerFrameKind.ChatHandOver:
                 _chat.OnFrame(frame);
                 break;
+            case PeerFrameKind.ChatFiltersWanted or PeerFrameKind.ChatFilterCopy:
+                _chat.Filters.OnFrame(peer, frame);
+                break;
             case PeerFrameKind.HeardLines:
                 _chat.Heard.OnFrame(frame);
                 break;
