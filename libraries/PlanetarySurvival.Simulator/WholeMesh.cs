@@ -413,7 +413,8 @@ internal sealed partial class WholeMesh
     private void Join(ulong id)
     {
         // The roles keep apart, so that nobody falls into what others dig. The two builders, 5 and 6, start within reach of each other.
-        var role = id > 6 ? Role.Digger : id > 4 ? Role.Builder : id % 2 == 0 ? Role.Gatherer : Role.Digger;
+        // A game could push a gatherer or take its items, and no check would then know what it should have.
+        var role = id > 6 ? Role.Digger : id > 4 ? Role.Builder : id % 2 == 0 && Game is null ? Role.Gatherer : Role.Digger;
         var place = role == Role.Builder
             ? ThinWorld.Beside(Time.Between(0.0, 2.0), Time.Between(-61.0, -60.0))
             : ThinWorld.Beside(Time.Between(-3.0, 3.0), Time.Between(-12.0, 12.0) + (role != Role.Digger ? 0 : id > 6 ? 4.0 * id + 50 : 60));
