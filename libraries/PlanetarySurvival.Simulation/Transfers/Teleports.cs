@@ -124,6 +124,14 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     // An operator's order replaces a teleport of the game, but does not keep its player waiting beyond the deadline.
     private void Follow(Player player, in TeleportOrder order)
     {
+        // Every server that knew of its end has crashed before the database heard of it.
+        if (player.Game.LastOrder == order.Id)
+        {
+            if (player.IsVisible)
+                Finish(player.Id, order.Id);
+            return;
+        }
+
         if ((player.Teleport ?? player.Landing) is { IsFallback: true } || (order.IsByPlayer && !MayReturn(player, order.Id)))
             return;
 
@@ -210,6 +218,8 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
         player.TeleportTicks = 0;
         player.Unsaved = true;
         player.Game.Destination = null;
+        if (teleport.Id != 0)
+            player.Game.LastOrder = teleport.Id;
         game.Raise(player, new Trigger { Event = PlayerEvent.Teleported, Arrival = new Arrival(teleport.Cause, isAtDestination) });
         _landed.Add((player, teleport.Id, player.LogState()));
     }

@@ -107,6 +107,24 @@ public sealed class ArrivalTests
         Assert.Equal(new Journeys(2, TeleportCause.ReturnToSpawn, true), player.Own<Journeys>());
     }
 
+    [Fact]
+    public void An_order_that_only_the_players_record_knows_to_be_finished_is_not_repeated()
+    {
+        var rig = new GameRig(Game);
+        var player = rig.Join(Start);
+        var order = new TeleportOrder(player.Id, 7, GameRig.Beside(310, 300));
+        rig.Teleports.Add(order);
+        rig.RunUntil(() => rig.Teleports.Count == 0);
+        player.Leave();
+        player = rig.Rejoin(player);
+        rig.Run(65 * Second);
+
+        rig.Teleports.Add(order);
+        rig.RunUntil(() => rig.Teleports.Count == 0);
+
+        Assert.Equal(1, player.Own<Journeys>().Count);
+    }
+
     [Component(1, Seen.BySelf)]
     private record struct Journeys(int Count, TeleportCause Cause, bool IsAtDestination);
 

@@ -9,14 +9,16 @@ namespace PlanetarySurvival.Simulation.State;
 /// <remarks><code>
 /// offset  size  field
 ///      0     8  MailNumber
-///      8     1  Destination  0: none; 1: a place; 2: a spawn point
+///      8     1  Destination  0: none; 1: a place; 2: a spawn point; plus 128 if a LastOrder follows
 ///      9  0/24  its X, Y, Z
+///      .   0/8  LastOrder
 ///      .     n  Bag
 ///      .     n  Components   see ComponentBlock
 /// </code></remarks>
 internal sealed class PlayerGameState
 {
-    private const int HeaderSizeMax = 33;
+    private const int HeaderSizeMax = 41;
+    private const int LastOrderFlag = 128;
 
     private byte[] _components = [];
     private int _componentsLength;
@@ -29,6 +31,9 @@ internal sealed class PlayerGameState
 
     /// <summary>Where the game has sent the player. It is cleared in the log entry of the landing.</summary>
     public Teleport? Destination { get; set => Set(ref field, value); }
+
+    /// <summary>The last <see cref="TeleportOrder"/> that was carried out; 0 for none. The database may not know of that yet.</summary>
+    public ulong LastOrder { get; set => Set(ref field, value); }
 
     public Bag Bag { get; set => Set(ref field, value); }
 
@@ -72,13 +77,15 @@ internal sealed class PlayerGameState
             return new PlayerGameState();
 
         var reader = new WireReader(bytes);
-        var (mail, kind) = (reader.UInt64(), reader.Byte());
+        var (mail, flags) = (reader.UInt64(), reader.Byte());
+        var kind = flags & ~LastOrderFlag;
         var destination = kind == 0 ? null : new Teleport(0, new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()), IsToSpawn: kind == 2);
+        var lastOrder = (flags & LastOrderFlag) == 0 ? 0 : reader.UInt64();
         var bag = Bag.Read(ref reader);
         var components = reader.Bytes(reader.Remaining);
         return reader.Failed || kind > 2 || components.Length > ComponentBlock.PlayerBytesMax || !ComponentBlock.IsValid(components)
             ? null
-            : new PlayerGameState { MailNumber = mail, Destination = destination, Bag = bag, Components = components };
+            : new PlayerGameState { MailNumber = mail, Destination = destination, LastOrder = lastOrder, Bag = bag, Components = components };
     }
 
     /// <exception cref="InvalidDataException">The extension is malformed.</exception>
@@ -96,14 +103,14 @@ internal sealed class PlayerGameState
 
     private int Encode()
     {
-        if (MailNumber == 0 && Destination is null && Bag.IsEmpty && Components.IsEmpty)
+        if (MailNumber == 0 && Destination is null && LastOrder == 0 && Bag.IsEmpty && Components.IsEmpty)
             return 0;
 
         if (_encoded.Length < HeaderSizeMax + Bag.Size + Components.Length)
             _encoded = new byte[HeaderSizeMax + 2 * Bag.Size + ComponentBlock.PlayerBytesMax];
         var writer = new WireWriter(_encoded);
         writer.UInt64(MailNumber);
-        writer.Byte((byte)(Destination is null ? 0 : Destination.IsToSpawn ? 2 : 1));
+        writer.Byte((byte)((Destination is null ? 0 : Destination.IsToSpawn ? 2 : 1) | (LastOrder == 0 ? 0 : LastOrderFlag)));
         if (Destination is { Place: var place })
         {
             writer.Int64(place.X);
@@ -111,6 +118,8 @@ internal sealed class PlayerGameState
             writer.Int64(place.Z);
         }
 
+        if (LastOrder != 0)
+            writer.UInt64(LastOrder);
         Bag.Write(ref writer);
         writer.Bytes(Components);
         return writer.Length;
