@@ -18,8 +18,11 @@ internal static class RegionTable
     public static void AddTo(NpgsqlBatch batch, SaveRegion save)
     {
         var region = (long)save.Region.Around(0).Packed;
-        if (save.Chunks.Count + save.Entities.Count > 0)
-            batch.BatchCommands.Add(Commands.ForBatch("INSERT INTO regions_made (region) VALUES ($1) ON CONFLICT (region) DO NOTHING", region));
+        if (save.IsRewrite || save.Chunks.Count + save.Entities.Count > 0)
+        {
+            batch.BatchCommands.Add(
+                Commands.ForBatch("INSERT INTO regions_made (region) VALUES ($1) ON CONFLICT (region) DO NOTHING", (long)save.Region.Packed));
+        }
 
         foreach (var chunk in save.Chunks)
         {
@@ -57,7 +60,10 @@ internal static class RegionTable
     public static async Task<RegionLoad> ReadAsync(NpgsqlConnection connection, LoadRegion request, CancellationToken cancellation)
     {
         var whole = (long)request.Region.Around(0).Packed;
-        var isMade = (await connection.ReadRowsAsync("SELECT 1 FROM regions_made WHERE region = $1", [whole], _ => true, cancellation)).Count > 0;
+        var overlapping = SharedSpace.Of(request.Region).ToDictionary(id => (long)id.Packed);
+        var made = await connection.ReadRowsAsync(
+            "SELECT region FROM regions_made WHERE region = ANY($1)", [overlapping.Keys.ToArray()], row => overlapping[row.GetInt64(0)],
+            cancellation);
         var ids = await connection.ReadRowsAsync("SELECT chunk FROM region_chunks WHERE region = $1", [whole], row => row.GetInt64(0), cancellation);
         ids.RemoveAll(id => request.Region.Level > 0 && ChunkId.TryUnpack((ulong)id, out var chunk) && chunk.Region(request.Region.Level) != request.Region);
 
@@ -68,8 +74,10 @@ internal static class RegionTable
         var chunks = ids.Count == 0 ? [] : await ReadChunksAsync(connection, request.Region, ids, cancellation);
         var entities = await connection.ReadRowsAsync(CheckpointsSql.ReadBodies, [Inside(request.Region)], Entity, cancellation);
         var notes = await JournalTable.ReadAsync(connection, [.. SharedSpace.Of(request.Region)], cancellation);
-        return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, !isMade, chunks, entities)
+        var isNew = made.TrueForAll(id => id.Level > request.Region.Level);
+        return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, isNew, chunks, entities)
         {
+            MadeParts = made.FindAll(id => id.Level > request.Region.Level),
             PagedOut = pagedOut,
             Notes = JournalNote.SpeakingFor(request.Region, notes),
         };

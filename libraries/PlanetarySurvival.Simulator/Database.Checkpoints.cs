@@ -81,8 +81,8 @@ internal sealed partial class Database : ICheckpointTables
         if (_held.TryGetValue(save.Region, out var held) && save.Position.Includes(held.Checkpoint.Save.Position))
             _held.Remove(save.Region);
 
-        if (save.Chunks.Count + save.Entities.Count > 0)
-            _made.Add(save.Region.Around(0));
+        if (save.IsRewrite || save.Chunks.Count + save.Entities.Count > 0)
+            _made.Add(save.Region);
         foreach (var chunk in save.Chunks)
         {
             _chunks.Remove(chunk.Chunk);

@@ -94,7 +94,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     public int Rows => _chunks.Count + _lumps.Count;
 
-    public bool IsMade(RegionId region) => _made.Contains(region);
+    public bool IsMade(RegionId region) => _made.Any(made => made.Level <= region.Level && made.Overlaps(region));
 
     /// <summary>Takes a snapshot of all tables. The result puts it back.</summary>
     public Action Snapshot()
@@ -198,9 +198,10 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
         if (chunks.Count > load.ChunksMax)
             chunks.ForEach(row => pagedOut.Add(row.Chunk));
         return new RegionLoad(
-            load.Region, load.Epoch, SaveOutcome.Committed, !_made.Contains(load.Region.Around(0)), pagedOut.Count > 0 ? [] : chunks,
+            load.Region, load.Epoch, SaveOutcome.Committed, !IsMade(load.Region), pagedOut.Count > 0 ? [] : chunks,
             [.. _lumps.Where(row => row.Key.Cell.Overlaps(load.Region)).Select(row => row.Value)])
         {
+            MadeParts = [.. _made.Where(made => made.Level > load.Region.Level && made.Overlaps(load.Region))],
             PagedOut = pagedOut,
             Notes = JournalNote.SpeakingFor(load.Region, _notes),
         };

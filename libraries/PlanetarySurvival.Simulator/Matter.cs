@@ -97,7 +97,7 @@ internal sealed class Matter(WholeMesh mesh)
             census.Add(id, row.Place, row.Inventory, row.Extension);
 
         var regions = SavedRegions();
-        var unsaved = Spawned.Where(entity => !mesh.Database.IsMade(RegionId.At(entity.Body.Place, 0))).ToList();
+        var unsaved = Spawned.Where(entity => !mesh.Database.IsMade(RegionId.At(entity.Body.Place, RegionId.LevelMax))).ToList();
         foreach (var (cell, state) in mesh.Database.Entities)
         {
             var reader = new WireReader(state);

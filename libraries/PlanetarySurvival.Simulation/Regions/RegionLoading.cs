@@ -136,7 +136,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         region.Paging.PagedOut.AddRange(load.PagedOut.Groups);
         region.Transfers.AdoptLeavingDrops();
         if (load.IsNew)
-            Seed(region);
+            Seed(region, load.MadeParts);
     }
 
     /// <summary>The database may be from a time when the region was divided, and its parts may hold more together than it can.</summary>
@@ -171,9 +171,9 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
             region.Id, region.Epoch, former.Server, region.Players.Count, acting - former.GivenTick, acting - former.HeardTick));
     }
 
-    private void Seed(OwnedRegion region)
+    private void Seed(OwnedRegion region, IReadOnlyList<RegionId> madeParts)
     {
-        foreach (var entity in SpawnDrops.In(region.Id, world.Planet))
+        foreach (var entity in SpawnDrops.In(region.Id, world.Planet).Where(drop => !madeParts.Any(part => part.Contains(drop.Body.Place))))
             region.Entities.Add(entity);
     }
 

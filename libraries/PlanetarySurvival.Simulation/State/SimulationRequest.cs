@@ -264,12 +264,15 @@ public readonly record struct EntitySave(ulong Id, byte[]? State, RegionId Cell)
 /// <param name="Region">The region.</param>
 /// <param name="Epoch">The epoch that asked.</param>
 /// <param name="Outcome">As of a save: read, refused by the fence, or failed.</param>
-/// <param name="IsNew">Nothing of it was ever written.</param>
+/// <param name="IsNew">Nothing of it was ever written, except of its <see cref="MadeParts"/>.</param>
 /// <param name="Chunks">Its edited chunks.</param>
 /// <param name="Entities">Rows of its item drops and structures.</param>
 public sealed record RegionLoad(
     RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<EntitySave> Entities)
 {
+    /// <summary>The smaller regions inside it that have received their initial item drops.</summary>
+    internal IReadOnlyList<RegionId> MadeParts { get; init; } = [];
+
     /// <summary>The edited chunks that were not read, because there are more than <see cref="LoadRegion.ChunksMax"/>.</summary>
     internal ChunkSet PagedOut { get; init; } = new();
 

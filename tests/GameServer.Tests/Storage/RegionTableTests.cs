@@ -86,6 +86,22 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
     }
 
     [Fact]
+    public async Task A_part_that_was_written_leaves_the_rest_of_its_region_new()
+    {
+        var table = Table();
+        var (low, high) = (_region.Child(0), _region.Child(7));
+        await table.SaveAsync(new SaveRegion(low, 1, 5, []) { Entities = [new EntitySave(1, [1], low.Child(3))] }, default);
+
+        var written = await table.LoadAsync(new LoadRegion(low.Child(1), 2), default);
+        var other = await table.LoadAsync(new LoadRegion(high, 3), default);
+        var whole = await table.LoadAsync(new LoadRegion(_region, 4), default);
+
+        Assert.Equal((false, true, true), (written.IsNew, other.IsNew, whole.IsNew));
+        Assert.Empty(other.MadeParts);
+        Assert.Equal([low], whole.MadeParts);
+    }
+
+    [Fact]
     public async Task The_rows_say_how_far_they_go_and_whose_journal_goes_on()
     {
         var table = Table();
