@@ -15,6 +15,9 @@ internal sealed class WorldClock
     /// <summary>A new leader waits so long for a server that has kept the time.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1.5);
 
+    /// <summary>Coordinators that hear no game server for longer run no world.</summary>
+    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(5);
+
     /// <summary>A difference of up to a day shrinks by this share of the time that passes.</summary>
     private const double SlewRate = 0.01;
 
@@ -61,14 +64,16 @@ internal sealed class WorldClock
         if (Time?.After(uptime - _advancedAt) is not { } time)
             return null;
 
-        var ran = time.Running - Time.Value.Running;
+        var step = time.Running - Time.Value.Running;
         _advancedAt = uptime;
+        if (!reports.Servers.Values.Any(report => now - report.At <= SilenceMax))
+            time = time with { Running = Time.Value.Running };
         if (meshTime - time.Now is { } offset)
         {
             var followed = offset.Duration() <= Tolerance ? offset
                 : offset.Duration() > Counting.GapMax ? TimeSpan.Zero
                 : _hasOpenGap ? Counting.Followed(offset)
-                : Math.Sign(offset.Ticks) * SlewRate * ran;
+                : Math.Sign(offset.Ticks) * SlewRate * step;
             time = time with { Now = time.Now + followed };
             Offset = offset - followed;
             _hasOpenGap &= NeedsConfirmation;

@@ -71,8 +71,10 @@ public sealed class DisasterTests(ITestOutputHelper output)
         var dropped = Enumerable.Range(1, SeedsMax).Any(seed =>
         {
             var mesh = new WholeMesh(seed, servers: 4) { MoreDiggers = 2, ForfeitsLostMachines = true };
+            var isMarked = false;
+            mesh.Database.Committed += _ => isMarked |= mesh.Database.HasGaps;
             Assert.Null(mesh.Run(24 * Timeline.Second, _ => LoseAwaitedRegion(mesh)));
-            return mesh.Figures.ContainsKey("dependencies dropped") && mesh.Database.HasGaps;
+            return mesh.Figures.ContainsKey("dependencies dropped") && isMarked;
         });
 
         Assert.True(dropped);

@@ -75,6 +75,18 @@ public sealed class WorldTimeTests
         RunWithTrueTime(5, runningOff: -25);
     }
 
+    [Fact]
+    public void Coordinators_without_a_game_server_count_no_running_time()
+    {
+        var names = _mesh.Servers.Keys.ToList();
+        names.ForEach(_mesh.Kill);
+        _mesh.Run(40 * Second);
+        names.ForEach(_mesh.Start);
+        _mesh.Run(5 * Second);
+
+        Assert.All(_mesh.Servers.Values, server => Assert.InRange(server.World.Downtime.TotalSeconds, 30, 42));
+    }
+
     [Theory]
     [InlineData(1, 1, 1)]
     [InlineData(3600, 3600, 0)]
