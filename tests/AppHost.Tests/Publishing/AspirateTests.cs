@@ -27,7 +27,7 @@ public sealed class AspirateTests : IDisposable
         Assert.Equal(6, container.Ports.Count);
         Assert.Equal(
             ["metadata.name", "status.podIP", "status.podIP"],
-            container.Env.Select(variable => variable.ValueFrom.FieldRef?.FieldPath).OfType<string>());
+            container.Env.Select(variable => variable.ValueFrom?.FieldRef?.FieldPath).OfType<string>());
         Assert.True(container.Env.Single(setting => setting.Name == "Journal__Folder") is { Value: null or "", ValueFrom: null });
         var service = objects.OfType<V1Service>().Single(s => s.Name() == "game-server");
         Assert.Equal([7777, 7946], service.Spec.Ports.Where(port => port.Protocol == "UDP").Select(port => port.Port));
