@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.State;
@@ -7,6 +8,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// <summary>
 /// The chat lines that each player was sent recently, as evidence for its reports. They outlast a connection, and follow the player to its
 /// next server. They are only in memory, so a crash loses them.
+/// When a listener has too many, those of the most talkative speakers go first.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -16,7 +18,13 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// </code></remarks>
 internal sealed class HeardLines(ServerWorld world)
 {
-    public const int LinesMax = 100;
+    public const int LinesMax = 2048;
+
+    /// <summary>The newest lines, which a report has whoever said them.</summary>
+    public const int ContextLines = 100;
+
+    /// <summary>What thinning leaves at most. The rate limit lets one speaker say fewer in the time that lines are kept.</summary>
+    private const int ThinnedLines = 1536;
 
     private const int LineSizeMax = 25 + ProtocolLimits.ChatBytesMax;
     private const long KeptMilliseconds = 600_000;
@@ -27,18 +35,28 @@ internal sealed class HeardLines(ServerWorld world)
 
     private readonly Dictionary<PlayerId, Listener> _listeners = [];
     private readonly Queue<PlayerId> _unsent = [];
+    private readonly Dictionary<PlayerId, int> _linesBySpeaker = [];
+    private int _bytesOwed;
 
     private long Now => world.Date.ToUnixTimeMilliseconds();
 
     /// <summary>The player's lines, each once, oldest first.</summary>
-    public HeardLine[] Of(PlayerId player) => _listeners.TryGetValue(player, out var listener) ? Newest(listener.Lines) : [];
+    public List<HeardLine> Of(PlayerId player) => _listeners.TryGetValue(player, out var listener) ? Recent(listener.Lines) : [];
+
+    /// <summary>All of them that a reported player has said, and the newest of the others.</summary>
+    public HeardLine[] ForReport(PlayerId reporter, PlayerId reported)
+    {
+        var lines = Of(reporter);
+        return [.. lines.Where((line, i) => line.Speaker == reported || i >= lines.Count - ContextLines)];
+    }
 
     public void Add(PlayerId player, in NumberedLine line)
     {
+        // Listeners hear the same lines, and must not all be thinned in one tick.
         var lines = ListenerOf(player).Lines;
-        if (lines.Count == LinesMax)
-            lines.Dequeue();
-        lines.Enqueue(new HeardLine(Now, line.Stream, line.Number, line.Line.Player, line.Line.Text));
+        if (lines.Count >= LinesMax - (int)(player.Value % 256))
+            Thin(lines);
+        lines.Add(new HeardLine(Now, line.Stream, line.Number, line.Line.Player, line.Line.Text));
     }
 
     /// <summary>The player has gone to another server.</summary>
@@ -63,19 +81,19 @@ internal sealed class HeardLines(ServerWorld world)
             return;
 
         var listener = ListenerOf(player);
-        var known = Newest(listener.Lines);
-        var merged = Newest([.. known, .. lines]);
-        listener.Lines = new Queue<HeardLine>(merged);
+        var known = Recent(listener.Lines);
+        listener.Lines = Recent([.. known, .. lines]);
 
         // The player may have moved on already. Only news is passed on, so that two servers cannot send the lines back and forth.
-        if (!merged.AsSpan().SequenceEqual(known))
+        if (!listener.Lines.SequenceEqual(known))
             _unsent.Enqueue(player);
     }
 
     public void Step()
     {
-        for (var bytes = 0; bytes < BytesPerTickMax && _unsent.TryDequeue(out var player);)
-            bytes += Send(player);
+        _bytesOwed = Math.Max(0, _bytesOwed - BytesPerTickMax);
+        while (_bytesOwed < BytesPerTickMax && _unsent.TryDequeue(out var player))
+            _bytesOwed += Send(player);
         if (world.Tick % TicksPerSweep != 0)
             return;
 
@@ -93,7 +111,7 @@ internal sealed class HeardLines(ServerWorld world)
             return 0;
 
         var lines = Of(player);
-        var writer = new WireWriter(world.Output.Reserve(9 + lines.Length * LineSizeMax));
+        var writer = new WireWriter(world.Output.Reserve(9 + lines.Count * LineSizeMax));
         writer.Byte((byte)PeerFrameKind.HeardLines);
         writer.UInt64(player.Value);
         foreach (var line in lines)
@@ -110,12 +128,47 @@ internal sealed class HeardLines(ServerWorld world)
     }
 
     // Two servers may both have sent a line, at different times. Its id tells, unless it has none.
-    private HeardLine[] Newest(IEnumerable<HeardLine> lines) =>
-    [
-        .. lines.Where(line => Now - line.UnixMilliseconds is >= -KeptMilliseconds and <= KeptMilliseconds)
-            .OrderBy(line => line.UnixMilliseconds).DistinctBy(line => line.Number == 0 ? line : line with { UnixMilliseconds = 0 })
-            .TakeLast(LinesMax),
-    ];
+    private List<HeardLine> Recent(IEnumerable<HeardLine> all)
+    {
+        List<HeardLine> lines =
+        [
+            .. all.Where(line => IsRecent(line)).OrderBy(line => line.UnixMilliseconds)
+                .DistinctBy(line => line.Number == 0 ? line : line with { UnixMilliseconds = 0 }),
+        ];
+        if (lines.Count > LinesMax)
+            Thin(lines);
+        return lines;
+    }
+
+    private bool IsRecent(in HeardLine line) => Math.Abs((double)Now - line.UnixMilliseconds) <= KeptMilliseconds;
+
+    // Each speaker keeps its newest lines, up to the largest share with which all fit.
+    private void Thin(List<HeardLine> lines)
+    {
+        Span<int> speakersWithMoreThan = stackalloc int[ThinnedLines];
+        _linesBySpeaker.Clear();
+        foreach (var line in lines)
+        {
+            if (IsRecent(line) && LinesOf(line.Speaker)++ is < ThinnedLines and var before)
+                speakersWithMoreThan[before]++;
+        }
+
+        var share = 1;
+        for (var total = speakersWithMoreThan[0]; share < ThinnedLines && (total += speakersWithMoreThan[share]) <= ThinnedLines;)
+            share++;
+
+        var kept = 0;
+        for (var i = 0; i < lines.Count; i++)
+        {
+            if (IsRecent(lines[i]) && LinesOf(lines[i].Speaker)-- <= share)
+                lines[kept++] = lines[i];
+        }
+
+        lines.RemoveRange(kept, lines.Count - kept);
+        lines.RemoveRange(0, Math.Max(0, kept - ThinnedLines));
+    }
+
+    private ref int LinesOf(PlayerId speaker) => ref CollectionsMarshal.GetValueRefOrAddDefault(_linesBySpeaker, speaker, out _);
 
     private Listener ListenerOf(PlayerId player)
     {
@@ -127,7 +180,7 @@ internal sealed class HeardLines(ServerWorld world)
 
     private sealed class Listener
     {
-        public Queue<HeardLine> Lines { get; set; } = [];
+        public List<HeardLine> Lines { get; set; } = [];
 
         /// <summary>Where the player went when it last left this server.</summary>
         public string? NextServer { get; set; }

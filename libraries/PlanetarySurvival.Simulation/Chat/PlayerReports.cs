@@ -32,6 +32,6 @@ internal sealed class PlayerReports(ServerWorld world, HeardLines heard)
         if (report.Player == client.Id)
             Answer(client, new ReportAnswer(report.Request, ReportOutcome.OwnPlayer));
         else
-            world.Output.Requests.Add(new StoreReport(client.Id, cleaned, heard.Of(client.Id)));
+            world.Output.Requests.Add(new StoreReport(client.Id, cleaned, heard.ForReport(client.Id, report.Player)));
     }
 }

@@ -89,17 +89,31 @@ public class ReportTests
     }
 
     [Fact]
-    public void Only_the_newest_lines_of_the_last_ten_minutes_are_kept()
+    public void No_flood_takes_a_line_from_a_report_before_its_ten_minutes_are_over()
     {
         _mesh.Run(1);
         var world = _mesh.Servers["game-server-0"].World;
         var heard = new HeardLines(world);
-        for (var number = 1u; number <= 150; number++)
-            heard.Add(_ada.Id, new NumberedLine(1, number, new ChatLine(_ben.Id, "Ben", "more")));
+        var number = 0u;
+        Hear(_ben.Id, lines: 1215);
+        Assert.Equal(1215, heard.ForReport(_ada.Id, _ben.Id).Length);
 
-        Assert.Equal(Enumerable.Range(51, HeardLines.LinesMax), heard.Of(_ada.Id).Select(line => (int)line.Number));
+        // Cleo speaks once, and a crowd then fills the buffer many times.
+        Hear(_cleo.Id, lines: 1);
+        for (var speaker = 100ul; speaker < 140; speaker++)
+            Hear(new PlayerId(speaker), lines: 500);
+
+        var report = heard.ForReport(_ada.Id, _cleo.Id);
+        Assert.Equal((1216u, 1 + HeardLines.ContextLines, number), (report[0].Number, report.Length, report[^1].Number));
+        Assert.InRange(heard.Of(_ada.Id).Count, 1000, HeardLines.LinesMax);
         world.Date += TimeSpan.FromMinutes(11);
         Assert.Empty(heard.Of(_ada.Id));
+
+        void Hear(PlayerId speaker, int lines)
+        {
+            for (var i = 0; i < lines; i++)
+                heard.Add(_ada.Id, new NumberedLine(1, ++number, new ChatLine(speaker, "Name", "more")));
+        }
     }
 
     [Fact]
