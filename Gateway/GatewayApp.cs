@@ -59,6 +59,7 @@ internal static class GatewayApp
         app.UseHosts();
         app.MapDefaultEndpoints();
         app.UseAdmission();
+        app.UseMiddleware<AccessCheck>();
         app.MapHome();
         app.MapAccounts();
         app.MapLinkedIdentities();

@@ -9,6 +9,8 @@ internal static class Problems
 
     public static IResult Unauthorized(string detail) => Results.Problem(detail, statusCode: StatusCodes.Status401Unauthorized);
 
+    public static IResult LoginEnded() => Unauthorized("The login has expired or was revoked. Log in again.");
+
     public static IResult NoPlayer(string name) => Of(StatusCodes.Status404NotFound, $"Player {name} does not exist.");
 
     /// <summary>503 with Retry-After.</summary>

@@ -13,6 +13,12 @@ internal abstract class ClientConnection(int id) : IDisposable
 
     public int Id { get; } = id;
 
+    /// <summary>The login of its ticket, which its standby tickets inherit. Set before the simulation hears of the connection.</summary>
+    public Guid Login { get; set; }
+
+    /// <summary>Written by the <see cref="LoginWatch"/>.</summary>
+    public volatile LoginState LoginState;
+
     /// <summary>Probes go with snapshots, so standby connections, which are mostly silent, cause none.</summary>
     public RelayProbe Probe { get; } = new(id);
 

@@ -17,6 +17,7 @@ namespace PlanetarySurvival.GameServer.Connections;
 internal sealed class ClientConnections : IHostedService, IDisposable
 {
     private readonly ConcurrentDictionary<int, ClientConnection> _connections = new();
+    private readonly LoginWatch _logins;
     private readonly ClientInbox _inbox;
     private readonly ClientAdmission _admission;
     private readonly NativeTransport _native;
@@ -27,7 +28,7 @@ internal sealed class ClientConnections : IHostedService, IDisposable
 
     public ClientConnections(
         ServerIdentity identity, IOptions<EndpointOptions> endpoints, IOptions<TicketOptions> tickets, IOptions<SimulationOptions> simulation,
-        ServerMetrics metrics, TimeProvider time, ILogger<ClientConnections> logger)
+        LoginWatch logins, ServerMetrics metrics, TimeProvider time, ILogger<ClientConnections> logger)
     {
         // Each player may stand by and be about to be replaced by its own next connection.
         var connectionsMax = 2 * (simulation.Value.Seats + SimulationOptions.StandbyClientsMax);
@@ -36,7 +37,8 @@ internal sealed class ClientConnections : IHostedService, IDisposable
             Ciphers = SodiumCipher.Factory,
         };
         var relays = new RelaySeal(tickets.Value.Secret);
-        _inbox = new ClientInbox(metrics);
+        _logins = logins;
+        _inbox = new ClientInbox(logins, metrics);
         _admission = new ClientAdmission(handshake, _connections, connectionsMax, _inbox, metrics, time, logger);
         _native = new NativeTransport(endpoints.Value, relays, _connections, _admission, _inbox, () => _sender!.Connections, metrics, logger);
         _transports = [_native];
@@ -91,6 +93,10 @@ internal sealed class ClientConnections : IHostedService, IDisposable
     {
         _native.Poll();
         _inbox.DrainInto(simulation);
+
+        // The client then asks for another ticket, which it gets only if it has or can begin another login.
+        while (_logins.TryTakeEnded(out var connection))
+            Disconnect(new DisconnectClient(connection.Id, DenyReason.TicketExpired));
     }
 
     /// <summary>Sends one message; nothing happens if the client is gone. Called by the tick thread, which calls <see cref="Flush"/> last.</summary>

@@ -205,9 +205,11 @@ internal sealed class ClientSender(
             return;
         }
 
+        if (entry.Request is OfferStandby offer)
+            message = Write(offer, connection);
         if (entry.Request is DisconnectClient disconnect)
             Close(connection, disconnect.Reason, now);
-        else if (!connection.TrySend(entry.Request is OfferStandby offer ? Write(offer, connection.PortOffset) : message, entry.Delivery, now, entry.Deadline))
+        else if (!connection.TrySend(message, entry.Delivery, now, entry.Deadline))
             Close(connection, DenyReason.TooSlow, now);
     }
 
@@ -237,12 +239,16 @@ internal sealed class ClientSender(
     }
 
     /// <summary>Mints a ticket for another server.</summary>
-    private ReadOnlySpan<byte> Write(OfferStandby offer, int portOffset)
+    private ReadOnlySpan<byte> Write(OfferStandby offer, ClientConnection connection)
     {
         var ticket = new Ticket(
             offer.Player, offer.Session, time.GetUtcNow() + Ticket.LifetimeMax, Guid.NewGuid(), TicketSecret.Create(), Standby: true,
-            offer.Server, offer.Name);
-        var message = new StandbyOffer(offer.Server, offer.Host, (ushort)(offer.Port + portOffset), ticket.Secret, seal.Seal(ticket));
+            offer.Server, offer.Name)
+        {
+            Login = connection.Login,
+        };
+        var port = (ushort)(offer.Port + connection.PortOffset);
+        var message = new StandbyOffer(offer.Server, offer.Host, port, ticket.Secret, seal.Seal(ticket));
         return _offer.AsSpan(0, message.Write(_offer));
     }
 }

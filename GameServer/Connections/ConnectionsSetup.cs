@@ -8,6 +8,8 @@ internal static class ConnectionsSetup
         builder.Services.AddOptions<TicketOptions>()
             .BindConfiguration(TicketOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<LoginQueue>();
+        builder.Services.AddSingleton<LoginWatch>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<LoginWatch>());
         builder.Services.AddSingleton<ClientConnections>();
         builder.Services.AddHostedService(services => services.GetRequiredService<ClientConnections>());
         return builder;

@@ -96,8 +96,9 @@ internal sealed partial class ReportStore(
         if (day[0].Count >= options.Value.PerPlayerPerDay)
             return (ReportOutcome.TooMany, false);
 
-        long[] players = [report.Reporter, report.Reported];
-        if (await connection.ReadRowsAsync(AccountsSql.Names, [players], row => row.GetInt64(0), token) is not [_, _])
+        // A player who was heard cannot escape by deleting its account first.
+        long[] players = lines.Any(line => line.Speaker == report.Reported) ? [report.Reporter] : [report.Reporter, report.Reported];
+        if ((await connection.ReadRowsAsync(AccountsSql.Names, [players], row => row.GetInt64(0), token)).Count < players.Length)
             return (ReportOutcome.UnknownPlayer, false);
 
         await (report with { At = day[0].Now }).InsertAsync(connection, lines, token);

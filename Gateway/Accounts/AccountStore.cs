@@ -28,35 +28,71 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
             return await command.ExecuteScalarAsync(token) is long player ? new PlayerId((ulong)player) : null;
         }, cancellation);
 
-    /// <summary>Makes an account; null if the name is taken.</summary>
+    /// <summary>The same, or else the deleted player of that name or id whose ban or mute can be lifted.</summary>
+    public async Task<PlayerId?> FindSanctionedAsync(string name, CancellationToken cancellation)
+    {
+        if (await FindPlayerAsync(name, cancellation) is { } player)
+            return player;
+
+        var key = SanctionKeys.OfName(Credentials.KeyOf(name));
+        var holders = await database.RunSerializableAsync(
+            (connection, token) => SanctionKeys.HoldersAsync(connection, key, token), cancellation);
+        return holders is [var holder, ..] ? new PlayerId((ulong)holder) : PlayerId.TryParse(name.Trim(), out var id) ? id : null;
+    }
+
+    /// <summary>Makes an account; null if the name is taken, or was that of a deleted player who is still banned or muted.</summary>
     public Task<PlayerId?> TryCreateAsync(string name, string nameKey, string password, CancellationToken cancellation)
     {
         var player = DrawPlayer();
         return database.RunSerializableAsync<PlayerId?>(async (connection, token) =>
         {
+            if (await SanctionKeys.HoldersAsync(connection, SanctionKeys.OfName(nameKey), token) is not [])
+                return null;
+
             await using var command = connection.Command(AccountsSql.Insert, (long)player.Value, name, nameKey, seal.Seal((long)player.Value, password));
             return await command.ExecuteScalarAsync(token) is null ? null : player;
         }, cancellation);
     }
 
-    /// <summary>Seals the password with the newest key.</summary>
+    /// <summary>Whether the account still has the password with which it was read.</summary>
+    public async Task<bool> HasPasswordAsync(NpgsqlConnection connection, Account account, CancellationToken cancellation)
+    {
+        var player = (long)account.Player.Value;
+        return await connection.ReadRowsAsync(AccountsSql.Password, [player], row => row.GetString(0), cancellation) is [var stored] &&
+            seal.Open(player, stored) == account.Password;
+    }
+
+    /// <summary>Seals the password with the newest key, unless it has been changed.</summary>
     public Task SealAnewAsync(Account account, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
     {
         var player = (long)account.Player.Value;
         await using var command = connection.Command(AccountsSql.SetPassword, player, seal.Seal(player, account.Password));
-        return await command.ExecuteNonQueryAsync(token);
+        return await HasPasswordAsync(connection, account, token) ? await command.ExecuteNonQueryAsync(token) : 0;
     }, cancellation);
 
-    /// <summary>Gives an account another password, and ends its logins except the kept one.</summary>
-    public Task ChangePasswordAsync(PlayerId player, string password, Guid? keptLogin, CancellationToken cancellation) =>
+    /// <summary>
+    /// Gives an account another password, and ends its logins except the kept one. False if the login that asks has ended meanwhile.
+    /// </summary>
+    public Task<bool> ChangePasswordAsync(PlayerId player, Guid login, string password, Guid? keptLogin, CancellationToken cancellation) =>
+        database.RunSerializableAsync(
+            async (connection, token) => await IsLiveAsync(connection, login, token) &&
+                await SetPasswordAsync(connection, (long)player.Value, password, keptLogin, token) > 0,
+            cancellation);
+
+    /// <summary>Makes a password the only way into an account: a thief may have linked an identity of its own.</summary>
+    public Task ResetPasswordAsync(PlayerId player, string password, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
             var id = (long)player.Value;
-            await using var batch = new NpgsqlBatch(connection);
-            batch.BatchCommands.Add(Commands.ForBatch(AccountsSql.SetPassword, id, seal.Seal(id, password)));
-            batch.BatchCommands.Add(Commands.ForBatch(LoginsSql.DeleteOthersOfPlayer, id, keptLogin ?? Guid.Empty));
-            return await batch.ExecuteNonQueryAsync(token);
+            await SanctionKeys.KeepAsync(connection, id, await PlayerRows.ReadIdentitiesAsync(connection, id, token), nameKey: null, token);
+            await using var unlink = connection.Command(IdentitiesSql.DeleteOfPlayer, id);
+            await unlink.ExecuteNonQueryAsync(token);
+            return await SetPasswordAsync(connection, id, password, keptLogin: null, token);
         }, cancellation);
+
+    /// <summary>Whether a login exists, for a change that would otherwise outlast a reset which overtook its request.</summary>
+    public static async Task<bool> IsLiveAsync(NpgsqlConnection connection, Guid login, CancellationToken cancellation) =>
+        await connection.ReadRowsAsync(LoginsSql.LiveAmong, [new[] { login }], _ => true, cancellation) is [_];
 
     /// <summary>The names of those players that exist.</summary>
     public async Task<Dictionary<PlayerId, string>> NamesAsync(IEnumerable<PlayerId> players, CancellationToken cancellation) =>
@@ -88,5 +124,14 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
             if (bits != 0)
                 return new PlayerId(bits);
         }
+    }
+
+    private async Task<int> SetPasswordAsync(
+        NpgsqlConnection connection, long player, string password, Guid? keptLogin, CancellationToken cancellation)
+    {
+        await using var batch = new NpgsqlBatch(connection);
+        batch.BatchCommands.Add(Commands.ForBatch(AccountsSql.SetPassword, player, seal.Seal(player, password)));
+        batch.BatchCommands.Add(Commands.ForBatch(LoginsSql.DeleteOthersOfPlayer, player, keptLogin ?? Guid.Empty));
+        return await batch.ExecuteNonQueryAsync(cancellation);
     }
 }

@@ -46,9 +46,8 @@ internal static class AccountsSetup
             .Accepts<PasswordChange>("application/json").Produces(StatusCodes.Status204NoContent);
         account.MapDelete("", DeleteAsync)
             .WithSummary("Delete the account and the player's personal data")
-            .WithDescription(
-                "403: the confirmation is wrong, or a ban covers linked identities. 409: the player is in the world, or got a ticket in the last minute.")
-            .Accepts<Confirmation>("application/json").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status409Conflict);
+            .WithDescription("403: the confirmation is wrong.")
+            .Accepts<Confirmation>("application/json").Produces(StatusCodes.Status204NoContent);
     }
 
     private static async Task<IResult> CreateAsync(
@@ -91,7 +90,7 @@ internal static class AccountsSetup
     }
 
     private static async Task<IResult> DeleteAsync(
-        HttpContext context, Confirmations confirmations, IdentityStore identities, BanStore bans, NpgsqlDataSource database, CancellationToken cancellation)
+        HttpContext context, Confirmations confirmations, NpgsqlDataSource database, CancellationToken cancellation)
     {
         var (body, problem) = await JsonBody.ReadAsync<Confirmation>(context);
         if (body is null)
@@ -99,13 +98,8 @@ internal static class AccountsSetup
         if (await confirmations.CheckAsync(context, body.Password, body.Proof) is var (player, _, refusal) && refusal is not null)
             return refusal;
 
-        // The linked identities would be free to start a new account.
-        if (await bans.FindAsync(player, cancellation) is { } ban && await identities.ListAsync(player, cancellation) is not [])
-            return Problems.Of(StatusCodes.Status403Forbidden, $"Only an operator can delete this account. {ban}");
-
-        return await PlayerRows.TryDeleteAsync(database, (long)player.Value, cancellation)
-            ? Results.NoContent()
-            : Problems.Of(StatusCodes.Status409Conflict, PlayerRows.IsHere);
+        await PlayerDeletion.RunAsync(database, (long)player.Value, cancellation);
+        return Results.NoContent();
     }
 
     private static async Task<IResult> ChangePasswordAsync(
@@ -123,8 +117,10 @@ internal static class AccountsSetup
         if (passwords.TryHash(body.New!, cancellation) is not { } hashing)
             return Confirmations.Busy(context);
 
-        await accounts.ChangePasswordAsync(player, await hashing, RefreshToken.Of(body.Keep)?.Login, cancellation);
-        return Results.NoContent();
+        var login = PlayerTokens.LoginIdOf(context.User);
+        return await accounts.ChangePasswordAsync(player, login, await hashing, RefreshToken.Of(body.Keep)?.Login, cancellation)
+            ? Results.NoContent()
+            : Problems.LoginEnded();
     }
 
     // Until the account keys are checked, a password could be encrypted with a wrong one.

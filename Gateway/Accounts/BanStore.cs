@@ -26,16 +26,18 @@ internal sealed class BanStore(NpgsqlDataSource database)
 
     /// <summary>The bans that are in force, by name.</summary>
     public Task<List<Ban>> ListAsync(CancellationToken cancellation) =>
-        database.ReadRowsAsync(BansSql.All, [], row => new Ban(row.GetString(0), row.GetDateTime(1), row.GetString(2)), cancellation);
+        database.ReadRowsAsync(
+            BansSql.All, [], row => new Ban(row[0] as string ?? $"{row.GetInt64(3):x16}", row.GetDateTime(1), row.GetString(2)),
+            cancellation);
 
-    /// <summary>What to tell a player who is shut out; null if it is not.</summary>
-    public Task<string?> FindAsync(PlayerId player, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
-    {
-        await using var command = connection.Command(BansSql.Current, (long)player.Value);
-        await using var reader = await command.ExecuteReaderAsync(token);
-        return await reader.ReadAsync(token) ? $"You are banned until {reader.GetDateTime(0):yyyy-MM-dd HH:mm} UTC: {reader.GetString(1)}" : null;
-    }, cancellation);
+    /// <summary>What to tell those of some players who are shut out.</summary>
+    public static async Task<Dictionary<PlayerId, string>> AmongAsync(
+        NpgsqlConnection connection, long[] players, CancellationToken token) =>
+        (await connection.ReadRowsAsync(BansSql.Among, [players], ReadNotice, token)).ToDictionary();
+
+    private static (PlayerId, string) ReadNotice(NpgsqlDataReader row) =>
+        (new PlayerId((ulong)row.GetInt64(0)), $"You are banned until {row.GetDateTime(1):yyyy-MM-dd HH:mm} UTC: {row.GetString(2)}");
 }
 
-/// <summary>A banned player's name, the end of the ban, and its reason. A permanent ban ends in the year 9999.</summary>
+/// <summary>A banned player's name, or its id once it is deleted, the end and the reason. A permanent ban ends in the year 9999.</summary>
 internal sealed record Ban(string Name, DateTime Until, string Reason);

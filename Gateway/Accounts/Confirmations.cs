@@ -7,7 +7,9 @@ using PlanetarySurvival.Gateway.Tokens;
 namespace PlanetarySurvival.Gateway.Accounts;
 
 /// <summary>An access token may have been stolen, so a change of an account also needs its password or a new proof of a linked identity.</summary>
-internal sealed class Confirmations(AccountStore accounts, IdentityStore identities, IdentityProviders providers, PasswordQueue passwords, RateLimits limits)
+internal sealed class Confirmations(
+    AccountStore accounts, IdentityStore identities, IdentityProviders providers, UsedProofs used, PasswordQueue passwords,
+    RateLimits limits)
 {
     public static IResult Busy(HttpContext context) =>
         Problems.ComeBack(context, "Too many logins are in progress. Retry shortly.", PasswordQueue.RetryAfterSeconds);
@@ -24,10 +26,13 @@ internal sealed class Confirmations(AccountStore accounts, IdentityStore identit
         if (proof is null)
             return (player, null, await CheckPasswordAsync(context, player, new Credentials(name, password), context.RequestAborted));
 
-        var (identity, problem) = await providers.VerifyAsync(context, proof, StatusCodes.Status403Forbidden);
-        if (identity is not null && (await identities.FindAsync(identity, context.RequestAborted))?.Player != player)
-            problem = Problems.Of(StatusCodes.Status403Forbidden, "The proof is of an identity that is not linked to this account.");
-        return (player, identity, problem);
+        var (verified, problem) = await providers.VerifyAsync(context, proof, StatusCodes.Status403Forbidden);
+        if (verified is null)
+            return (player, null, problem);
+        if ((await identities.FindAsync(verified.Identity, context.RequestAborted))?.Player != player)
+            return (player, null, Problems.Of(StatusCodes.Status403Forbidden, "The proof's identity is not linked to this account."));
+
+        return (player, verified.Identity, await used.UseAsync(verified, StatusCodes.Status403Forbidden, context.RequestAborted));
     }
 
     private async Task<IResult?> CheckPasswordAsync(HttpContext context, PlayerId player, Credentials shown, CancellationToken cancellation)

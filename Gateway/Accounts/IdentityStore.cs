@@ -12,42 +12,55 @@ internal sealed class IdentityStore(NpgsqlDataSource database)
     public Task<IdentityOwner?> FindAsync(Identity identity, CancellationToken cancellation) =>
         database.RunSerializableAsync((connection, token) => OwnerAsync(connection, identity, token), cancellation);
 
-    /// <summary>Creates an account without a password if the identity has none. Concurrent calls return the same one.</summary>
-    public Task<IdentityOwner> FindOrCreateAsync(Identity identity, string? wantedName, CancellationToken cancellation) =>
-        database.RunSerializableAsync(async (connection, token) =>
+    /// <summary>
+    /// Creates an account without a password if the identity has none. Concurrent calls return the same one. Returns what to tell the
+    /// player instead if the identity's previous account is banned.
+    /// </summary>
+    public Task<(IdentityOwner? Owner, string? Ban)> FindOrCreateAsync(
+        Identity identity, string? wantedName, CancellationToken cancellation) =>
+        database.RunSerializableAsync<(IdentityOwner?, string?)>(async (connection, token) =>
         {
             if (await OwnerAsync(connection, identity, token) is { } owner)
-                return owner;
+                return (owner, null);
 
             var player = AccountStore.DrawPlayer();
+            if (await PassSanctionsOnAsync(connection, identity, player, token) is { } ban)
+                return (null, ban);
+
             for (var attempt = 0; ; attempt++)
             {
                 var name = GeneratedName.From(wantedName, attempt);
-                await using var create = connection.Command(AccountsSql.Insert, (long)player.Value, name, Credentials.KeyOf(name), AccountsSql.NoPassword);
-                if (await create.ExecuteScalarAsync(token) is null)
+                var key = Credentials.KeyOf(name);
+                await using var create = connection.Command(AccountsSql.Insert, (long)player.Value, name, key, AccountsSql.NoPassword);
+                if (await SanctionKeys.HoldersAsync(connection, SanctionKeys.OfName(key), token) is not [] ||
+                    await create.ExecuteScalarAsync(token) is null)
                     continue;
 
                 await InsertAsync(connection, player, identity, token);
-                return new IdentityOwner(player, name);
+                return (new IdentityOwner(player, name), null);
             }
         }, cancellation);
 
-    /// <summary>Links the identity, and returns the player that has it afterwards. Null if this player has another of its issuer.</summary>
-    public Task<PlayerId?> LinkAsync(PlayerId player, Identity identity, CancellationToken cancellation) =>
+    /// <summary>Links the identity, if the login that asks still exists.</summary>
+    public Task<LinkOutcome> LinkAsync(PlayerId player, Guid login, Identity identity, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
+            if (!await AccountStore.IsLiveAsync(connection, login, token))
+                return LinkOutcome.LoginEnded;
             if (await OwnerAsync(connection, identity, token) is { } owner)
-                return owner.Player;
+                return owner.Player == player ? LinkOutcome.Linked : LinkOutcome.OtherAccount;
 
             var linked = await PlayerRows.ReadIdentitiesAsync(connection, (long)player.Value, token);
             if (linked.Exists(one => (one.Provider, one.Issuer) == (identity.Provider, identity.Issuer)))
-                return null;
+                return LinkOutcome.OtherIdentity;
+            if (await PassSanctionsOnAsync(connection, identity, player, token) is not null)
+                return LinkOutcome.Banned;
 
             var column = linked.Exists(one => one.Provider == identity.Provider)
                 ? $"{identity.Provider} {identity.Issuer}"
                 : identity.Provider;
             await InsertAsync(connection, player, identity with { Provider = column }, token);
-            return (await OwnerAsync(connection, identity, token))?.Player;
+            return (await OwnerAsync(connection, identity, token))?.Player == player ? LinkOutcome.Linked : LinkOutcome.OtherAccount;
         }, cancellation);
 
     /// <summary>
@@ -67,6 +80,7 @@ internal sealed class IdentityStore(NpgsqlDataSource database)
             if (linked.Count == 0 || await unlink.ExecuteNonQueryAsync(token) == 0)
                 return false;
 
+            await SanctionKeys.KeepAsync(connection, (long)player.Value, linked, nameKey: null, token);
             await using var logOut = connection.Command(LoginsSql.DeleteOthersOfPlayer, (long)player.Value, keptLogin ?? Guid.Empty);
             await logOut.ExecuteNonQueryAsync(token);
             return true;
@@ -75,11 +89,25 @@ internal sealed class IdentityStore(NpgsqlDataSource database)
     public Task<List<PlayerIdentity>> ListAsync(PlayerId player, CancellationToken cancellation) =>
         database.RunSerializableAsync((connection, token) => PlayerRows.ReadIdentitiesAsync(connection, (long)player.Value, token), cancellation);
 
-    private static async Task<IdentityOwner?> OwnerAsync(NpgsqlConnection connection, Identity identity, CancellationToken cancellation)
+    public static async Task<IdentityOwner?> OwnerAsync(NpgsqlConnection connection, Identity identity, CancellationToken cancellation)
     {
         await using var command = connection.Command(IdentitiesSql.Owner, identity.Provider, identity.Issuer, identity.Subject);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         return await row.ReadAsync(cancellation) ? new IdentityOwner(new PlayerId((ulong)row.GetInt64(0)), row.GetString(1)) : null;
+    }
+
+    // Returns the ban of an account that had the identity. Without one, the identity's next account takes over a mute.
+    private static async Task<string?> PassSanctionsOnAsync(
+        NpgsqlConnection connection, Identity identity, PlayerId next, CancellationToken cancellation)
+    {
+        var key = SanctionKeys.OfIdentity(identity.Provider, identity.Issuer, identity.Subject);
+        if (await SanctionKeys.HoldersAsync(connection, key, cancellation) is not [_, ..] holders)
+            return null;
+        if ((await BanStore.AmongAsync(connection, holders, cancellation)).Values.FirstOrDefault() is { } ban)
+            return ban;
+
+        await SanctionKeys.InheritMuteAsync(connection, key, holders, (long)next.Value, cancellation);
+        return null;
     }
 
     private static async Task InsertAsync(NpgsqlConnection connection, PlayerId player, Identity identity, CancellationToken cancellation)
@@ -87,6 +115,23 @@ internal sealed class IdentityStore(NpgsqlDataSource database)
         await using var command = connection.Command(IdentitiesSql.Insert, identity.Provider, identity.Issuer, identity.Subject, (long)player.Value);
         await command.ExecuteNonQueryAsync(cancellation);
     }
+}
+
+/// <summary>How <see cref="IdentityStore.LinkAsync"/> has ended.</summary>
+internal enum LinkOutcome
+{
+    Linked,
+
+    /// <summary>The identity signs in as another player.</summary>
+    OtherAccount,
+
+    /// <summary>The player has another identity of that issuer.</summary>
+    OtherIdentity,
+
+    /// <summary>The identity's previous account is banned.</summary>
+    Banned,
+
+    LoginEnded,
 }
 
 /// <summary>The account of an identity.</summary>

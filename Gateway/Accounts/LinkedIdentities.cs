@@ -15,7 +15,7 @@ internal static class LinkedIdentities
         identities.MapGet("", ListAsync).WithSummary("List the linked identities").Produces<IdentitiesReply>();
         identities.MapPost("", LinkAsync).WithSummary("Link an identity")
             .WithDescription(
-                "403: a proof or the password is wrong. " +
+                "403: a proof or the password is wrong, or the identity is banned. " +
                 "409: the identity has another account, or the account another identity of that issuer.")
             .Accepts<LinkRequest>("application/json").Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status409Conflict);
@@ -34,7 +34,8 @@ internal static class LinkedIdentities
             : Problems.Unauthorized("The token does not identify a player.");
 
     private static async Task<IResult> LinkAsync(
-        HttpContext context, Confirmations confirmations, IdentityProviders providers, IdentityStore identities, CancellationToken cancellation)
+        HttpContext context, Confirmations confirmations, IdentityProviders providers, UsedProofs used, IdentityStore identities,
+        CancellationToken cancellation)
     {
         var (body, problem) = await JsonBody.ReadAsync<LinkRequest>(context);
         if (body is null)
@@ -46,17 +47,25 @@ internal static class LinkedIdentities
         if (refusal is not null)
             return refusal;
 
-        var (identity, unproven) = await providers.VerifyAsync(context, body.Link, StatusCodes.Status403Forbidden);
-        return identity is null ? unproven! : await identities.LinkAsync(player, identity, cancellation) switch
+        var (proof, unproven) = await providers.VerifyAsync(context, body.Link, StatusCodes.Status403Forbidden);
+        if (proof is null)
+            return unproven!;
+        if (await used.UseAsync(proof, StatusCodes.Status403Forbidden, cancellation) is { } again)
+            return again;
+
+        return await identities.LinkAsync(player, PlayerTokens.LoginIdOf(context.User), proof.Identity, cancellation) switch
         {
-            null => Problems.Of(StatusCodes.Status409Conflict, $"The account has another {identity.Provider} identity. Unlink that first."),
-            var owner when owner != player => Problems.Of(StatusCodes.Status409Conflict, "The identity is linked to another account."),
+            LinkOutcome.OtherIdentity => Problems.Of(
+                StatusCodes.Status409Conflict, $"The account has another {proof.Identity.Provider} identity. Unlink that first."),
+            LinkOutcome.OtherAccount => Problems.Of(StatusCodes.Status409Conflict, "The identity is linked to another account."),
+            LinkOutcome.Banned => Problems.Of(StatusCodes.Status403Forbidden, "The identity is banned."),
+            LinkOutcome.LoginEnded => Problems.LoginEnded(),
             _ => Results.NoContent(),
         };
     }
 
     private static async Task<IResult> UnlinkAsync(
-        string provider, HttpContext context, Confirmations confirmations, IdentityStore identities, BanStore bans, CancellationToken cancellation)
+        string provider, HttpContext context, Confirmations confirmations, IdentityStore identities, CancellationToken cancellation)
     {
         var (body, problem) = await JsonBody.ReadAsync<UnlinkRequest>(context);
         if (body is null)
@@ -71,10 +80,6 @@ internal static class LinkedIdentities
             .FindAll(one => one.Provider == provider && (one.Provider, one.Issuer) != (remaining?.Provider, remaining?.Issuer));
         if (remaining?.Provider == provider && linked.Count == 0)
             return Problems.Of(StatusCodes.Status409Conflict, "Confirm with the password or another identity, so that a way to sign in remains.");
-
-        // The identity would be free to start a new account.
-        if (await bans.FindAsync(player, cancellation) is { } ban)
-            return Problems.Of(StatusCodes.Status403Forbidden, ban);
 
         return await identities.UnlinkAsync(player, linked, remaining, RefreshToken.Of(body.Keep)?.Login, cancellation)
             ? Results.NoContent()

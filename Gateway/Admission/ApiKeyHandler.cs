@@ -58,10 +58,13 @@ internal sealed class ApiKeyHandler(
             return Accept($"{service.Name} (service key)", service.Role);
         if (Read(Request) is not { } key)
             return AuthenticateResult.NoResult();
-        if ((IsOfLocalRun(key) ? ("ops on this machine", OperatorRole.Admin) : await ApiKeyRows.UseAsync(database, key, Context.RequestAborted))
-            is not var (name, role))
+        if (IsOfLocalRun(key))
+            return Accept($"ops on this machine ({key})", OperatorRole.Admin);
+        if (await ApiKeyRows.UseAsync(database, key, Context.RequestAborted) is not var (name, role))
             return AuthenticateResult.Fail("The API key is unknown or has expired.");
 
+        // A request that lasts is checked again.
+        Context.Features.Set(key);
         return Accept($"{name} ({key})", role);
     }
 

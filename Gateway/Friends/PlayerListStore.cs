@@ -18,7 +18,7 @@ internal sealed class PlayerListStore(NpgsqlDataSource database, PlayerListSql s
     public Task<ListAddition> AddAsync(PlayerId player, string nameKey, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
-            // An access token outlives its account.
+            // The account may have been deleted since the request began.
             await using var own = connection.Command(AccountsSql.Names, new[] { (long)player.Value });
             if (await own.ExecuteScalarAsync(token) is null)
                 return ListAddition.NoAccount;

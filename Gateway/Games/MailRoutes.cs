@@ -48,7 +48,7 @@ internal static class MailRoutes
         name = name.Trim();
         (string Name, uint Units)[] items = [.. request.Items.Select(item => (item.Key, (uint)item.Value))];
         var listed = string.Join(", ", items.Select(item => $"{item.Units} {item.Name.Trim()}"));
-        await audit.NoteAsync(context.User, $"give {name}", $"{listed} (key {key})", cancellation);
+        await audit.NoteAsync(context.User, "give", to.Player, $"{listed} (key {key})", cancellation);
         var result = await mailboxes.PutAsync(to, key, items, cancellation);
         return result.Outcome switch
         {

@@ -31,7 +31,7 @@ internal static class Mutes
             return Problems.NoPlayer(name);
 
         var until = (order.Until ?? OperatorOrder.Forever).UtcDateTime;
-        await audit.NoteAsync(user, $"mute {name.Trim()}", $"until {until:u}: {order.Reason}", cancellation);
+        await audit.NoteAsync(user, "mute", player, $"until {until:u}: {order.Reason}", cancellation);
         return await database.ChangeRowsAsync(MutesSql.Save, [(long)player.Value, until, order.Reason!], cancellation) > 0
             ? Results.NoContent()
             : Problems.NoPlayer(name);
@@ -40,21 +40,24 @@ internal static class Mutes
     private static async Task<IResult> LiftAsync(
         string name, ClaimsPrincipal user, AccountStore accounts, NpgsqlDataSource database, AuditLog audit, CancellationToken cancellation)
     {
-        if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
+        if (await accounts.FindSanctionedAsync(name, cancellation) is not { } player)
             return Problems.NoPlayer(name);
 
-        await audit.NoteAsync(user, $"unmute {name.Trim()}", "", cancellation);
+        await audit.NoteAsync(user, "unmute", player, "", cancellation);
         return await database.ChangeRowsAsync(MutesSql.Lift, [(long)player.Value], cancellation) > 0
             ? Results.NoContent()
             : Problems.Of(StatusCodes.Status404NotFound, $"{name.Trim()} is not muted.");
     }
 
     private static async Task<IResult> ListAsync(NpgsqlDataSource database, CancellationToken cancellation) => Results.Json(new MutesReply(
-        await database.ReadRowsAsync(MutesSql.All, [], row => new Mute(row.GetString(0), row.GetDateTime(1), row.GetString(2)), cancellation)));
+        await database.ReadRowsAsync(MutesSql.All, [], Read, cancellation)));
+
+    private static Mute Read(NpgsqlDataReader row) =>
+        new(row[0] as string ?? $"{row.GetInt64(3):x16}", row.GetDateTime(1), row.GetString(2));
 }
 
 /// <summary>The mutes that are in force.</summary>
 internal sealed record MutesReply(IReadOnlyList<Mute> Mutes);
 
-/// <summary>A muted player's name, the end of the mute, and its reason. A permanent mute ends in the year 9999.</summary>
+/// <summary>A muted player's name, or its id once it is deleted, the end and the reason. A permanent mute ends in the year 9999.</summary>
 internal sealed record Mute(string Name, DateTime Until, string Reason);

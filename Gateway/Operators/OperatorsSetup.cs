@@ -45,7 +45,7 @@ internal static class OperatorsSetup
 
         var admin = app.MapGroup("/v1/admin").RequireAuthorization(AdmissionSetup.Admins).RequireRateLimiting(RateLimits.PerAddress);
         admin.MapPost("players/{name}/password", ResetPasswordAsync)
-            .WithSummary("Give a player a random password, end all logins and kick the player")
+            .WithSummary("Give a player a random password, end all logins, unlink all identities and kick the player")
             .Produces<PasswordReply>().ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         admin.MapGet("audit", ShowAuditAsync)
             .WithSummary("Read the audit log, newest first")
@@ -58,7 +58,7 @@ internal static class OperatorsSetup
             .WithSummary("Create an API key").Accepts<ApiKeyWish>("application/json")
             .Produces<ApiKeyReply>(StatusCodes.Status201Created);
         admin.MapPost("keys/{id}/secret", RotateKeyAsync)
-            .WithSummary("Rotate an API key's secret; the previous secret stays valid for one day")
+            .WithSummary("Replace an API key's secret; the previous one ends at once")
             .Produces<ApiKeyReply>().ProducesProblem(StatusCodes.Status404NotFound);
         admin.MapDelete("keys/{id}", RemoveKeyAsync)
             .WithSummary("Revoke an API key").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
@@ -75,7 +75,7 @@ internal static class OperatorsSetup
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
             return Problems.NoPlayer(name);
 
-        await audit.NoteAsync(user, $"kick {name}", order.Reason!, cancellation);
+        await audit.NoteAsync(user, "kick", player, order.Reason!, cancellation);
         return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)));
     }
 
@@ -91,7 +91,7 @@ internal static class OperatorsSetup
             return Problems.NoPlayer(name);
 
         var until = order.Until ?? OperatorOrder.Forever;
-        await audit.NoteAsync(user, $"ban {name}", $"until {until.UtcDateTime:u}: {order.Reason}", cancellation);
+        await audit.NoteAsync(user, "ban", player, $"until {until.UtcDateTime:u}: {order.Reason}", cancellation);
         await bans.BanAsync(player, until, order.Reason!, cancellation);
         return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)));
     }
@@ -99,10 +99,10 @@ internal static class OperatorsSetup
     private static async Task<IResult> LiftAsync(
         string name, ClaimsPrincipal user, AccountStore accounts, BanStore bans, AuditLog audit, CancellationToken cancellation)
     {
-        if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
+        if (await accounts.FindSanctionedAsync(name, cancellation) is not { } player)
             return Problems.NoPlayer(name);
 
-        await audit.NoteAsync(user, $"lift the ban of {name}", "", cancellation);
+        await audit.NoteAsync(user, "lift the ban of", player, "", cancellation);
         return await bans.LiftAsync(player, cancellation) ? Results.NoContent() : Problems.Of(StatusCodes.Status404NotFound, $"{name} is not banned.");
     }
 
@@ -117,8 +117,8 @@ internal static class OperatorsSetup
         if (passwords.TryHash(password, cancellation) is not { } hashing)
             return Problems.ComeBack(context, "Too many logins are in progress. Retry shortly.", PasswordQueue.RetryAfterSeconds);
 
-        await audit.NoteAsync(user, $"reset the password of {name}", "", cancellation);
-        await accounts.ChangePasswordAsync(player, await hashing, keptLogin: null, cancellation);
+        await audit.NoteAsync(user, "reset the password of", player, "", cancellation);
+        await accounts.ResetPasswordAsync(player, await hashing, cancellation);
         await calls.KickAsync(player, cancellation);
         return Results.Json(new PasswordReply(password));
     }

@@ -1,11 +1,12 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Options;
 using Npgsql;
+using PlanetarySurvival.Gateway.Providers;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Operators;
 
-/// <summary>Warns of API keys that are about to expire, and deletes expired logins and old entries of the audit log.</summary>
+/// <summary>Warns of API keys that are about to expire, deletes the rows whose time is over, and completes deletions of players.</summary>
 internal sealed partial class Upkeep(
     NpgsqlDataSource database, MigrationGate migrations, IOptions<RetentionOptions> retention, IMeterFactory meters, ILogger<Upkeep> logger)
     : BackgroundService
@@ -34,6 +35,11 @@ internal sealed partial class Upkeep(
         await DeleteAsync(LoginsSql.DeleteExpired, TimeSpan.Zero);
         if (retention.Value.AuditLogDays is { } days)
             await DeleteAsync(AuditSql.DeleteOlder, TimeSpan.FromDays(days));
+        await DeleteAsync(UsedProofs.DeleteOlder, UsedProofs.KeptFor);
+        foreach (var ended in (string[])[BansSql.DeleteOfDeleted, MutesSql.DeleteOfDeleted, SanctionKeys.DeleteEnded])
+            await DeleteAsync(ended, TimeSpan.Zero);
+        await PlayerDeletion.RepeatAsync(database, cancellation);
+        await AuditNames.ReplaceAsync(database, cancellation);
 
         async Task DeleteAsync(string sql, TimeSpan keepFor)
         {

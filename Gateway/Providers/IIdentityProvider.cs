@@ -12,9 +12,17 @@ internal interface IIdentityProvider
     Task<Verdict> VerifyAsync(string token, IdentityProof proof, CancellationToken cancellation);
 }
 
-/// <summary>Who a proof belongs to, or else why it is refused.</summary>
-internal sealed record Verdict(Identity? Identity, string Refusal = "")
+/// <summary>A proof that its provider has accepted. The fingerprint is the same for all its spellings. Never logged.</summary>
+internal sealed record VerifiedProof(Identity Identity, string Fingerprint)
 {
+    public override string ToString() => nameof(VerifiedProof);
+}
+
+/// <summary>The accepted proof, or else why it is refused.</summary>
+internal sealed record Verdict(VerifiedProof? Proof, string Refusal = "")
+{
+    public static Verdict Accepted(Identity identity, string fingerprint) => new(new VerifiedProof(identity, fingerprint));
+
     public static Verdict Refused(string reason) => new(null, reason);
 
     /// <summary>
@@ -29,7 +37,7 @@ internal sealed record Verdict(Identity? Identity, string Refusal = "")
             try
             {
                 var verdict = await verify(candidate);
-                if (verdict.Identity is not null)
+                if (verdict.Proof is not null)
                     return verdict;
 
                 first ??= verdict;

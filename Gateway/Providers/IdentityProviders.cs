@@ -5,8 +5,8 @@ internal sealed partial class IdentityProviders(IEnumerable<IIdentityProvider> p
 {
     private const int RetryAfterSeconds = 5;
 
-    /// <summary>The identity, or the problem to answer with. A proof that the provider refuses gets <paramref name="refusedStatus"/>.</summary>
-    public async Task<(Identity? Identity, IResult? Problem)> VerifyAsync(HttpContext context, IdentityProof? proof, int refusedStatus)
+    /// <summary>The verified proof, or the problem to answer with. A refused proof gets <paramref name="refusedStatus"/>.</summary>
+    public async Task<(VerifiedProof? Proof, IResult? Problem)> VerifyAsync(HttpContext context, IdentityProof? proof, int refusedStatus)
     {
         if (proof?.Provider?.Trim().ToLowerInvariant() is not { } name || proof.Token?.Trim() is not { Length: > 0 } token)
             return (null, Problems.Bad("A proof needs the fields 'provider' and 'token'."));
@@ -18,7 +18,7 @@ internal sealed partial class IdentityProviders(IEnumerable<IIdentityProvider> p
         try
         {
             var verdict = await provider.VerifyAsync(token, proof, context.RequestAborted);
-            return (verdict.Identity, verdict.Identity is null ? Problems.Of(refusedStatus, verdict.Refusal) : null);
+            return (verdict.Proof, verdict.Proof is null ? Problems.Of(refusedStatus, verdict.Refusal) : null);
         }
         catch (HttpRequestException problem)
         {

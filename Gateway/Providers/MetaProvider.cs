@@ -32,7 +32,7 @@ internal sealed class MetaProvider(IOptions<MetaOptions> options, ProviderClient
         };
         return await client.AskAsync<Answer>(request, cancellation) switch
         {
-            { IsValid: true } => new Verdict(new Identity(Name, $"{id}", app.Id == meta.AppId ? "" : $"{app.Id}")),
+            { IsValid: true } => Verdict.Accepted(new Identity(Name, $"{id}", app.Id == meta.AppId ? "" : $"{app.Id}"), token),
             { IsValid: false } or { Error.Code: InvalidParameter } => Verdict.Refused("Meta refused the proof: it is used up, or for another user or app."),
             { Error.Code: var code } => throw new HttpRequestException($"It returned error {code}. If that lasts, check Meta:AppId and Meta:AppSecret."),
             _ => throw new HttpRequestException("The response has neither a result nor an error."),

@@ -79,9 +79,10 @@ internal sealed class OidcProvider(
         if (!IsIdToken(token))
             return Verdict.Refused("The token is not an ID token.");
 
+        // Only the signed part is the fingerprint: anybody can write a signature in another way that is valid too.
         return time.GetUtcNow().UtcDateTime - token.IssuedAt > options.Value.TokenAgeMax
             ? Verdict.Refused($"The ID token is older than {options.Value.TokenAgeMax.TotalMinutes:0} minutes. Get a new one.")
-            : new Verdict(new Identity(Name, token.Subject, issuer));
+            : Verdict.Accepted(new Identity(Name, token.Subject, issuer), $"{token.EncodedHeader}.{token.EncodedPayload}");
     }
 
     private sealed record Issuer(string Url, string[] Clients, OidcDiscovery Discovery);

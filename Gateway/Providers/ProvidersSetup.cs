@@ -33,6 +33,7 @@ internal static class ProvidersSetup
         builder.Services.AddSingleton<IIdentityProvider, SteamProvider>();
         builder.Services.AddSingleton<IIdentityProvider, MetaProvider>();
         builder.Services.AddSingleton<IdentityProviders>();
+        builder.Services.AddSingleton<UsedProofs>();
     }
 
     private static bool IsSecure(string text) =>

@@ -22,7 +22,7 @@ internal sealed class SteamProvider(IOptions<SteamOptions> options, ProviderClie
         var verdict = await AskAsync($"{options.Value.AppId}", ticket, cancellation);
         foreach (var app in SettingList.Words(options.Value.OtherAppIds))
         {
-            if (verdict.Identity is null && await AskAsync(app, ticket, cancellation) is { Identity: not null } accepted)
+            if (verdict.Proof is null && await AskAsync(app, ticket, cancellation) is { Proof: not null } accepted)
                 return accepted;
         }
 
@@ -38,10 +38,15 @@ internal sealed class SteamProvider(IOptions<SteamOptions> options, ProviderClie
         {
             { Error: { } error } => Verdict.Refused($"Steam refused the ticket: {error.ErrorDesc} ({error.ErrorCode})."),
             { Params.PublisherBanned: true } => Verdict.Refused("The game's publisher has banned this Steam account."),
-            { Params: { Result: "OK", SteamId: > 0 and var id } } => new Verdict(new Identity(Name, $"{id}")),
+            { Params: { Result: "OK", SteamId: > 0 and var id } } => Verdict.Accepted(new Identity(Name, $"{id}"), FingerprintOf(ticket)),
             _ => throw new HttpRequestException("The response has neither a user nor an error."),
         };
     }
+
+    // A ticket begins with the length 20 and a token of 8 bytes that is new each time. Padding and the fields that Steam does not check
+    // must not make it another ticket. Should that layout change, the first 64 bytes stand for it.
+    private static string FingerprintOf(string ticket) =>
+        ticket.ToUpperInvariant().PadRight(128, '0')[..(ticket.StartsWith("14000000", StringComparison.Ordinal) ? 24 : 128)];
 
     private sealed record Answer(Outcome? Response);
 

@@ -15,7 +15,7 @@ internal static class MeshRoutes
     private const string Description = "{**rest:regex(^openapi/v1.json$)}";
     private const string Anybody = "Anonymous";
 
-    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(10);
 

@@ -9,6 +9,7 @@ using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 using Yarp.ReverseProxy.Configuration;
 using Yarp.ReverseProxy.Forwarder;
+using Yarp.ReverseProxy.Health;
 using Yarp.ReverseProxy.Model;
 using Yarp.ReverseProxy.Transforms;
 
@@ -24,6 +25,10 @@ internal static class RoutesSetup
     {
         builder.Services.AddSingleton<IProxyConfigProvider, MeshProxyConfig>();
         builder.Services.AddSingleton<ServerChoice>();
+
+        // YARP keeps a failed destination out for at least its detection window, which is a minute by default.
+        builder.Services.Configure<TransportFailureRateHealthPolicyOptions>(
+            policy => policy.DetectionWindowSize = MeshRoutes.ProbeInterval);
         builder.Services.AddReverseProxy().AddTransforms(context =>
         {
             if (context.Cluster?.ClusterId != MeshRoutes.Coordinators || context.Route.AuthorizationPolicy != AdmissionSetup.LocalDevelopmentOrKey)

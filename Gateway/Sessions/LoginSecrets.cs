@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace PlanetarySurvival.Gateway.Sessions;
 
 /// <summary>
-/// The hashes of the secrets that renew a login. The gateway cannot know which responses have arrived, so a secret and all that were
-/// issued for it stay valid until one of the latter is used. They all differ, so two holders of one secret cannot both go on.
+/// The hashes of the secrets that renew a login. The gateway cannot know which responses have arrived, so all secrets that were issued for
+/// a request and its repetitions stay valid until one of them is used. They all differ, so two holders of one secret cannot both go on.
 /// </summary>
 /// <param name="Newest">The secret that was issued last.</param>
 /// <param name="Former">The secret for which it was issued; empty before the first renewal.</param>
@@ -17,15 +17,14 @@ internal sealed record LoginSecrets(byte[] Newest, byte[] Former, byte[] Success
     /// <summary>A device holds the response to its last request, so only requests that arrive after that one can displace it.</summary>
     public const int SuccessorsMax = 16;
 
-    /// <summary>The secrets after a renewal that issues <paramref name="next"/>; null if the shown one is spent.</summary>
-    public LoginSecrets? Renew(byte[] shown, byte[] next)
-    {
-        var issued = Issued();
-        if (shown.SequenceEqual(Former))
-            return new LoginSecrets(next, shown, [.. shown, .. issued.TakeLast(SuccessorsMax - 1).SelectMany(hash => hash), .. next]);
+    /// <summary>The secrets after a renewal that issues <paramref name="next"/>; null if the shown one is not unused.</summary>
+    public LoginSecrets? Renew(byte[] shown, byte[] next) =>
+        Issued().Exists(hash => hash.SequenceEqual(shown)) ? new LoginSecrets(next, shown, [.. shown, .. next]) : null;
 
-        return issued.Exists(hash => hash.SequenceEqual(shown)) ? new LoginSecrets(next, shown, [.. shown, .. next]) : null;
-    }
+    /// <summary>The same for a repetition of the last renewal; null if that has shown another secret.</summary>
+    public LoginSecrets? Repeat(byte[] shown, byte[] next) => shown.SequenceEqual(Former)
+        ? new LoginSecrets(next, shown, [.. shown, .. Issued().TakeLast(SuccessorsMax - 1).SelectMany(hash => hash), .. next])
+        : null;
 
     private List<byte[]> Issued()
     {

@@ -14,6 +14,7 @@ namespace PlanetarySurvival.Gateway.Sessions;
 internal static class SessionsSetup
 {
     private const string JwtOrKey = "JwtOrKey";
+    private const int RetryLengthMin = 16;
 
     public static void AddSessions(this WebApplicationBuilder builder)
     {
@@ -23,6 +24,7 @@ internal static class SessionsSetup
         builder.Services.AddSingleton<TokenKeys>();
         builder.Services.AddSingleton<PlayerTokens>();
         builder.Services.AddSingleton<LoginStore>();
+        builder.Services.AddSingleton<LiveLogins>();
 
         builder.Services.AddAuthentication(JwtOrKey).AddJwtBearer().AddPolicyScheme(JwtOrKey, null, either => either.ForwardDefaultSelector =
             context => ApiKeyHandler.HasKey(context) ? ApiKeyHandler.Name : JwtBearerDefaults.AuthenticationScheme);
@@ -49,7 +51,9 @@ internal static class SessionsSetup
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         app.MapPost("/v1/sessions/refresh", RefreshAsync).RequireRateLimiting(RateLimits.PerAddress)
             .WithSummary("Exchange a refresh token for a new access token")
-            .WithDescription("A refresh token is valid until one of its successors is used. 401: the login has expired or was revoked.")
+            .WithDescription(
+                "Only the same random 'retry' repeats the request; one without it can be repeated for 30 s. " +
+                "401: the login has expired or was revoked.")
             .Accepts<RefreshRequest>("application/json").Produces<SessionReply>().ProducesProblem(StatusCodes.Status401Unauthorized);
         app.MapDelete("/v1/sessions", LogOutAsync).RequireRateLimiting(RateLimits.PerAddress)
             .WithSummary("Log out").Accepts<RefreshRequest>("application/json").Produces(StatusCodes.Status204NoContent);
@@ -58,7 +62,7 @@ internal static class SessionsSetup
     }
 
     private static async Task<IResult> LogInAsync(
-        HttpContext context, AccountStore accounts, PasswordQueue passwords, PlayerTokens tokens, LoginStore logins, BanStore bans, RateLimits limits,
+        HttpContext context, AccountStore accounts, PasswordQueue passwords, PlayerTokens tokens, LoginStore logins, RateLimits limits,
         TimeProvider time, CancellationToken cancellation)
     {
         var began = time.GetUtcNow();
@@ -73,40 +77,54 @@ internal static class SessionsSetup
         var account = await accounts.FindAsync(body.NameKey, cancellation);
         if (passwords.TryVerify(body.Password!, account?.Password, cancellation) is not { } verifying)
             return Confirmations.Busy(context);
+        var wrong = Problems.Unauthorized("The name or the password is wrong.");
         if (!await verifying || account is null)
-            return Problems.Unauthorized("The name or the password is wrong.");
-        if (await bans.FindAsync(account.Player, cancellation) is { } ban)
-            return Problems.Of(StatusCodes.Status403Forbidden, ban);
+            return wrong;
         if (!account.IsSealed)
             await accounts.SealAnewAsync(account, cancellation);
 
-        return await AnswerAsync(tokens, account.Player, account.Name, await logins.BeginAsync(account.Player, cancellation), began, cancellation);
+        var (first, ban) = await logins.BeginAsync(
+            account.Player, (connection, token) => accounts.HasPasswordAsync(connection, account, token), cancellation);
+        return first is not null ? await AnswerAsync(tokens, account.Player, account.Name, first, began, cancellation)
+            : ban is not null ? Problems.Of(StatusCodes.Status403Forbidden, ban)
+            : wrong;
     }
 
     private static async Task<IResult> SignInAsync(
-        HttpContext context, IdentityProviders providers, IdentityStore identities, PlayerTokens tokens, LoginStore logins, BanStore bans, RateLimits limits,
-        TimeProvider time, CancellationToken cancellation)
+        HttpContext context, IdentityProviders providers, UsedProofs used, IdentityStore identities, PlayerTokens tokens, LoginStore logins,
+        RateLimits limits, TimeProvider time, CancellationToken cancellation)
     {
         var began = time.GetUtcNow();
         var (body, problem) = await JsonBody.ReadAsync<SignInRequest>(context);
         if (body is null)
             return problem!;
 
-        var (identity, unproven) = await providers.VerifyAsync(context, body.Proof, StatusCodes.Status401Unauthorized);
-        if (identity is null)
+        var (proof, unproven) = await providers.VerifyAsync(context, body.Proof, StatusCodes.Status401Unauthorized);
+        if (proof is null)
             return unproven!;
 
-        var owner = body.Create ? await identities.FindOrCreateAsync(identity, body.Name, cancellation) : await identities.FindAsync(identity, cancellation);
-        if (owner is null)
-            return Problems.Of(StatusCodes.Status404NotFound, "The identity is not linked to an account.");
+        // This refusal leaves the proof unused, so that the game can go on to create an account or link the identity.
+        var unlinked = Problems.Of(StatusCodes.Status404NotFound, "The identity is not linked to an account.");
+        var (owner, ban) = (await identities.FindAsync(proof.Identity, cancellation), default(string));
+        if (owner is null && !body.Create)
+            return unlinked;
 
         // Not the name's bucket, which anybody can empty with wrong passwords.
-        if (await limits.TakeAsync($"sign-in:{owner.Player}", cancellation) is { } retryAfter)
+        if (owner is not null && await limits.TakeAsync($"sign-in:{owner.Player}", cancellation) is { } retryAfter)
             return Problems.TooMany(context, retryAfter);
-        if (await bans.FindAsync(owner.Player, cancellation) is { } ban)
-            return Problems.Of(StatusCodes.Status403Forbidden, ban);
+        if (await used.UseAsync(proof, StatusCodes.Status401Unauthorized, cancellation) is { } refusal)
+            return refusal;
+        if (owner is null)
+            (owner, ban) = await identities.FindOrCreateAsync(proof.Identity, body.Name, cancellation);
+        if (owner is null)
+            return Problems.Of(StatusCodes.Status403Forbidden, ban!);
 
-        return await AnswerAsync(tokens, owner.Player, owner.Name, await logins.BeginAsync(owner.Player, cancellation), began, cancellation);
+        (var first, ban) = await logins.BeginAsync(
+            owner.Player, async (connection, token) => await IdentityStore.OwnerAsync(connection, proof.Identity, token) == owner,
+            cancellation);
+        return first is not null ? await AnswerAsync(tokens, owner.Player, owner.Name, first, began, cancellation)
+            : ban is not null ? Problems.Of(StatusCodes.Status403Forbidden, ban)
+            : unlinked;
     }
 
     private static async Task<IResult> RefreshAsync(HttpContext context, PlayerTokens tokens, LoginStore logins, CancellationToken cancellation)
@@ -114,10 +132,13 @@ internal static class SessionsSetup
         var (body, problem) = await JsonBody.ReadAsync<RefreshRequest>(context);
         if (body is null)
             return problem!;
+        if (body.Retry?.Length < RetryLengthMin)
+            return Problems.Bad($"'retry' must be a random text of at least {RetryLengthMin} characters.");
 
-        return RefreshToken.Of(body.Refresh) is { } shown && await logins.RenewAsync(shown, cancellation) is var (player, name, next)
+        return RefreshToken.Of(body.Refresh) is { } shown &&
+            await logins.RenewAsync(shown, body.Retry, cancellation) is var (player, name, next)
             ? await AnswerAsync(tokens, player, name, next, loginBegan: null, cancellation)
-            : Problems.Unauthorized("The login has expired or was revoked. Log in again.");
+            : Problems.LoginEnded();
     }
 
     private static async Task<IResult> LogOutAsync(HttpContext context, LoginStore logins, CancellationToken cancellation)
@@ -135,7 +156,7 @@ internal static class SessionsSetup
     private static async Task<IResult> AnswerAsync(
         PlayerTokens tokens, PlayerId player, string name, RefreshToken refresh, DateTimeOffset? loginBegan, CancellationToken cancellation)
     {
-        var (token, expires) = await tokens.IssueAsync(player, name, loginBegan, cancellation);
+        var (token, expires) = await tokens.IssueAsync(player, name, refresh.Login, loginBegan, cancellation);
         return Results.Json(new SessionReply(token, expires, player.ToString(), refresh.Text, name));
     }
 
@@ -153,5 +174,5 @@ internal sealed record SessionReply(string Token, DateTimeOffset Expires, string
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record SignInRequest(IdentityProof? Proof, string? Name = null, bool Create = true);
 
-/// <summary>A request that carries a refresh token.</summary>
-internal sealed record RefreshRequest(string? Refresh);
+/// <summary>A refresh token, and for a renewal the random value that the client has stored in order to repeat it.</summary>
+internal sealed record RefreshRequest(string? Refresh, string? Retry = null);

@@ -79,7 +79,7 @@ internal static class TeleportsSetup
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
             return Problems.NoPlayer(name);
 
-        await audit.NoteAsync(user, $"teleport {name.Trim()}", $"to {place?.ToString() ?? "the spawn point"}", cancellation);
+        await audit.NoteAsync(user, "teleport", player, $"to {place?.ToString() ?? "the spawn point"}", cancellation);
         return await teleports.OrderAsync(player, place, cancellation) is { } order
             ? Results.Json(order, statusCode: StatusCodes.Status202Accepted)
             : Problems.NoPlayer(name);

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Players;
@@ -25,7 +26,8 @@ internal sealed class TicketOffice(
     /// <see cref="AccountStore.RaiseSessionAsync"/> refuses the session.
     /// </summary>
     public async Task<(TicketReply? Ticket, LoginDelay? Wait)> IssueAsync(
-        PlayerId player, string name, Guid? client, long? resume, LoginTimes? login, DateTimeOffset since, CancellationToken cancellation)
+        ClaimsPrincipal user, PlayerId player, string name, Guid? client, long? resume, DateTimeOffset since,
+        CancellationToken cancellation)
     {
         var began = time.GetUtcNow();
         var (server, wait) = await whereabouts.FindAsync(player, since, cancellation);
@@ -35,13 +37,16 @@ internal sealed class TicketOffice(
             return (null, null);
 
         var expires = time.GetUtcNow() + Ticket.LifetimeMax;
-        var ticket = new Ticket(player, session, expires, Guid.NewGuid(), TicketSecret.Create(), Standby: false, server.Name, name);
+        var ticket = new Ticket(player, session, expires, Guid.NewGuid(), TicketSecret.Create(), Standby: false, server.Name, name)
+        {
+            Login = PlayerTokens.LoginIdOf(user),
+        };
         byte[] bytes;
         lock (_sealing)
             bytes = _seal.Seal(ticket);
 
         _issued.Add(1);
-        traces.Tell(ticket, login, began);
+        traces.Tell(ticket, PlayerTokens.LoginOf(user), began);
         return (new TicketReply(
             server.Name, server.GameHost, server.GamePort, Convert.ToBase64String(bytes), Convert.ToBase64String(ticket.Secret.ToArray()),
             expires, session, player.ToString(), server.GamePort + endpoints.Value.LiteNetLibOffset), null);

@@ -44,7 +44,7 @@ internal static class TicketsSetup
         context.RequestServices.GetRequiredService<QueuePasses>().Read(player, context.Request.Query["pass"]) is not null;
 
     private static async Task<IResult> IssueAsync(
-        HttpContext context, ClaimsPrincipal user, TicketQueue queue, TicketOffice office, BanStore bans, RelayDoor relays, RateLimits limits,
+        HttpContext context, ClaimsPrincipal user, TicketQueue queue, TicketOffice office, RelayDoor relays, RateLimits limits,
         AccountStore accounts, QueuePasses passes, TimeProvider time, CancellationToken cancellation, bool relay = false, Guid? client = null,
         long? resume = null, string? pass = null)
     {
@@ -54,13 +54,13 @@ internal static class TicketsSetup
             return Problems.TooMany(context, retryAfter);
 
         var since = passes.Read(player, pass) ?? time.GetUtcNow();
-        var (isChecked, ban) = await queue.TryRunAsync(() => bans.FindAsync(player, cancellation), cancellation);
-        if (!isChecked)
+        var (hasRun, accounted) = await queue.TryRunAsync(() => accounts.NamesAsync([player], cancellation), cancellation);
+        if (!hasRun)
             return Problems.ComeBack(context, "Too many players are joining at once, or the database is slow.", RetryAfterSeconds);
-        if (ban is not null)
-            return Problems.Of(StatusCodes.Status403Forbidden, ban);
+        if (accounted is not { Count: > 0 })
+            return Confirmations.Gone();
 
-        var (ticket, wait) = await office.IssueAsync(player, name, client, resume, PlayerTokens.LoginOf(user), since, cancellation);
+        var (ticket, wait) = await office.IssueAsync(user, player, name, client, resume, since, cancellation);
         if (wait is { QueuePosition: > 0 })
         {
             var place = new Dictionary<string, object?> { ["queuePosition"] = wait.QueuePosition, ["queuePass"] = passes.Issue(player, since) };
@@ -70,7 +70,6 @@ internal static class TicketsSetup
         return ticket is not null
             ? Results.Json(ticket with { Relay = relays.Open(player, context.Request.Host.Host, relay) })
             : wait is not null ? Problems.ComeBack(context, wait.Reason, RetryAfterSeconds)
-            : (await accounts.NamesAsync([player], cancellation)).Count == 0 ? Problems.Unauthorized("The account no longer exists.")
             : Problems.Of(StatusCodes.Status409Conflict, "The account has logged in from another client.");
     }
 }

@@ -34,15 +34,21 @@ internal sealed class PlayerTokens(TokenKeys keys, IOptions<JwtOptions> options,
     /// <summary>A token for a player, and when it expires.</summary>
     /// <param name="player">Whose.</param>
     /// <param name="name">Its name.</param>
+    /// <param name="login">The login, with which the token ends.</param>
     /// <param name="loginBegan">When the player asked to log in; null if it was logged in before.</param>
     /// <param name="cancellation">Gives up.</param>
     public async Task<(string Token, DateTimeOffset Expires)> IssueAsync(
-        PlayerId player, string name, DateTimeOffset? loginBegan, CancellationToken cancellation)
+        PlayerId player, string name, Guid login, DateTimeOffset? loginBegan, CancellationToken cancellation)
     {
         var key = await keys.SigningAsync(cancellation);
         var now = time.GetUtcNow();
         var expires = now + _options.Lifetime;
-        var claims = new List<Claim> { new(JwtRegisteredClaimNames.Sub, player.ToString()), new(JwtRegisteredClaimNames.Name, name) };
+        var claims = new List<Claim>
+        {
+            new(JwtRegisteredClaimNames.Sub, player.ToString()),
+            new(JwtRegisteredClaimNames.Name, name),
+            new(JwtRegisteredClaimNames.Sid, $"{login:n}"),
+        };
         if (loginBegan is { } began)
             claims.Add(new Claim(LoginClaim, $"{began.ToUnixTimeMilliseconds()}-{now.ToUnixTimeMilliseconds()}"));
         var token = _handler.CreateToken(new SecurityTokenDescriptor
@@ -65,6 +71,10 @@ internal sealed class PlayerTokens(TokenKeys keys, IOptions<JwtOptions> options,
         name = user.Identity?.Name ?? "";
         return PlayerId.TryParse(user.FindFirstValue(JwtRegisteredClaimNames.Sub), out player) && name.Length > 0;
     }
+
+    /// <summary>The id of a token's login; empty if it names none.</summary>
+    public static Guid LoginIdOf(ClaimsPrincipal user) =>
+        Guid.TryParse(user.FindFirstValue(JwtRegisteredClaimNames.Sid), out var login) ? login : Guid.Empty;
 
     /// <summary>The login that a token comes from; null if it was renewed since.</summary>
     public static LoginTimes? LoginOf(ClaimsPrincipal user) => user.FindFirstValue(LoginClaim)?.Split('-') is [var began, var ended]

@@ -23,6 +23,11 @@ internal static class BackupCommands
         Description = $"Ids of account keys that the backup needs but that are lost. Those accounts need a password reset. Defaults to {LostKeysVariable}.",
     };
 
+    private static readonly Option<bool> OldAccounts = new("--old-accounts")
+    {
+        Description = "Also takes the accounts back: old passwords and deleted players return, newer ones go, and all logins end.",
+    };
+
     private static readonly Option<string> From = new("--from") { Description = $"The backup location: {BackupPlace.Forms}.", Required = true };
 
     private static readonly Argument<string?> Name = new("name")
@@ -63,9 +68,9 @@ internal static class BackupCommands
             Description = "Refuses to default to the newest backup if the location also holds backups from before that backup's world was created.",
         };
         yield return Running(
-            new Command("restore", "Replaces the database with a backup, and keeps the old database under another name. Stop the mesh first.")
+            new Command("restore", "Takes the world, but not the accounts, back to a backup. Keeps the old database. Stop the mesh first.")
             {
-                Name, From, Key, AccountKeys.KeysFile, LostKeys, Database.Option, sameWorld,
+                Name, From, Key, AccountKeys.KeysFile, LostKeys, Database.Option, sameWorld, OldAccounts,
             },
             async (parsed, cancellation) =>
             {
@@ -73,7 +78,6 @@ internal static class BackupCommands
                 var made = await run.RestoreAsync(parsed.GetValue(sameWorld), cancellation);
                 Say($"Restored the backup of {made:u}. The previous database, if there was one, is kept as {run.Former}.");
                 Array.ForEach([.. run.Notices], Say);
-                await NoteAsync(parsed, "restore a backup", $"of {made:u}", cancellation);
             });
 
         var metrics = new Option<string?>("--metrics")
@@ -97,11 +101,17 @@ internal static class BackupCommands
             });
 
         yield return Running(
-            new Command("fence", "Fences off all earlier region owners after a restore with other tools. Stop the mesh first.") { Database.Option },
+            new Command("fence", "After a restore with other tools, fences off earlier owners and ends all logins. Stop the mesh first.")
+            {
+                Database.Option,
+            },
             async (parsed, cancellation) =>
             {
                 await Database.Of(parsed).ExecuteAsync(Fences.Raise(known: 0), cancellation);
                 Say("Raised the fencing tokens: earlier region owners can no longer write to the database.");
+                await using var source = Database.Of(parsed).Source();
+                await AccessRules.EndLoginsAsync(source, cancellation);
+                Say("Ended all logins.");
                 await NoteAsync(parsed, "raise the fencing tokens", "", cancellation);
             });
 
@@ -109,7 +119,11 @@ internal static class BackupCommands
 
         RestoreRun Restore(ParseResult parsed) => new(
             Database.Of(parsed), parsed.GetRequiredValue(From), parsed.GetValue(Name)?.Trim(), ReadKey(parsed), time.GetUtcNow(),
-            new AccountKeyCheck(AccountKeys.Find(parsed), parsed.GetValue(LostKeys) ?? Environment.GetEnvironmentVariable(LostKeysVariable)));
+            new AccountKeyCheck(
+                AccountKeys.Find(parsed), parsed.GetValue(LostKeys) ?? Environment.GetEnvironmentVariable(LostKeysVariable)))
+        {
+            TakesOldAccounts = parsed.GetValue(OldAccounts),
+        };
 
         Task NoteAsync(ParseResult parsed, string did, string detail, CancellationToken cancellation) =>
             Audit.TryNoteAsync(Database.Of(parsed), did, detail, errors, cancellation);

@@ -28,8 +28,6 @@ internal sealed class LaterGrants(NpgsqlDataSource present, NpgsqlDataSource res
         if (!await present.RunSerializableAsync(SchemaStep.Game.IsAppliedAsync, cancellation) ||
             await present.ReadRowsAsync(MailSql.Any, [], _ => true, cancellation) is [])
             return [];
-        if (!await restored.RunSerializableAsync(SchemaStep.Game.IsAppliedAsync, cancellation))
-            return ["The backup has no mailbox, so all grants are gone. Activate it again, and have your shop repeat them."];
 
         await foreach (var players in PlayerRows.IdsAsync(present, cancellation))
         {
@@ -51,8 +49,7 @@ internal sealed class LaterGrants(NpgsqlDataSource present, NpgsqlDataSource res
             _notices.Add($"The backup lacks the player {lost.Key:x16}, who had these grants: {string.Join(", ", lost)}.");
             var hashes = await present.RunSerializableAsync(
                 (open, token) => RetiredMail.HashesOfAsync(open, lost.Key, token), cancellation);
-            if (await restored.RunSerializableAsync(SchemaStep.Aging.IsAppliedAsync, cancellation))
-                await WriteAsync(hashes.Chunk(1000).Select(RetiredMail.Add));
+            await WriteAsync(hashes.Chunk(1000).Select(RetiredMail.Add));
         }
     }
 

@@ -22,6 +22,9 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     /// <summary>What the operator should know after a successful run.</summary>
     public IReadOnlyList<string> Notices => _notices;
 
+    /// <summary>Whether a restore takes the backup's accounts even if there are present ones.</summary>
+    public bool TakesOldAccounts { get; init; }
+
     /// <summary>Puts a backup in the place of the world's database and returns when that was made.</summary>
     /// <param name="sameWorld">Whether to refuse a newest backup that hides those of an earlier world.</param>
     /// <param name="cancellation">Gives up.</param>
@@ -35,7 +38,9 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
             {
                 if (await FindEarlierWorldAsync(restored, cancellation) is { } warning)
                     _notices.Add(sameWorld ? throw new CommandException(ExitCode.Refused, $"{warning} Nothing was changed. Name a backup.") : warning);
-                _notices.AddRange(await AccessRules.KeepAsync(isThere ? world : null, restored, made, cancellation));
+                var kept = await AccessRules.KeepAsync(isThere ? world : null, restored, made, TakesOldAccounts, cancellation);
+                await CheckKeysAsync(restored, cancellation);
+                _notices.AddRange(kept);
                 await restored.ExecuteAsync(Fences.Raise(generation), cancellation);
                 await RenameAsync(restored, isThere, cancellation);
             },
@@ -100,7 +105,19 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     {
         var isCockroach = await CockroachBackup.IsForAsync(world.Server, cancellation);
         return await FillAsync(
-            (restored, made) => isCockroach ? CockroachCheck.RunAsync(world, restored, made, cancellation) : Task.CompletedTask, cancellation);
+            async (restored, made) =>
+            {
+                await CheckKeysAsync(restored, cancellation);
+                if (isCockroach)
+                    await CockroachCheck.RunAsync(world, restored, made, cancellation);
+            },
+            cancellation);
+    }
+
+    private async Task CheckKeysAsync(Database restored, CancellationToken cancellation)
+    {
+        if (await keys.RunAsync(restored, await IsThereAsync(cancellation) ? world : null, cancellation) is { } notice)
+            _notices.Add(notice);
     }
 
     /// <summary>Makes a database of the backup, and drops it unless it has another name by then.</summary>
@@ -112,8 +129,6 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
             var made = await CockroachBackup.IsForAsync(world.Server, cancellation)
                 ? await new CockroachBackup(world, place, passphrase).RestoreAsync(name, restored, cancellation)
                 : await FillPostgresAsync(restored, cancellation);
-            if (await keys.RunAsync(restored, await IsThereAsync(cancellation) ? world : null, cancellation) is { } notice)
-                _notices.Add(notice);
             await use(restored, made);
             return made;
         }

@@ -42,7 +42,7 @@ internal static class KeyCommands
         };
         var create = new Command("create", "Creates an API key and prints it once.") { name, role, days, Database.Option };
         var list = new Command("list", "Lists all API keys, without their secrets.") { Database.Option, Showing.Json };
-        var rotate = new Command("rotate", "Rotates a key's secret and prints it once. The old secret stays valid for one day.") { Id, Database.Option };
+        var rotate = new Command("rotate", "Replaces a key's secret immediately, and prints the new one once.") { Id, Database.Option };
         var remove = new Command("remove", "Revokes an API key immediately.") { Id, Database.Option };
         return new Command("key", "Manages the API keys for the gateway.")
         {

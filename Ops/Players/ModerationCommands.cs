@@ -77,7 +77,8 @@ internal static class ModerationCommands
     }
 
     public static Command ResetPassword(IAnsiConsole output, IAnsiConsole errors) =>
-        new Command("reset-password", "Gives a player a random password and prints it once. Ends the player's logins. Needs an admin key.") { PlayerRoute.Name }
+        new Command("reset-password", "Prints a new random password once, ends all logins and unlinks all identities. Needs an admin key.")
+            { PlayerRoute.Name }
             .AskingGateway(errors, async (gateway, parsed, cancellation) => output.Say(
                 (await gateway.AskAsync(HttpMethod.Post, PlayerRoute.Of(parsed, "password"), null, OpsJson.Default.PasswordReply, cancellation)).Password));
 

@@ -36,9 +36,12 @@ internal static class PlayerCommands
                     output.Say($"The grant {mail.Key} has not reached the player yet, and is deleted with the account.");
                 if (!parsed.GetValue(yes))
                     throw new CommandException(ExitCode.Usage, "Nothing was deleted. Deletion cannot be undone; pass --yes to confirm it.");
+                if (!await database.RunSerializableAsync(SchemaStep.Deletions.IsAppliedAsync, cancellation))
+                    throw new CommandException(ExitCode.Refused, "Nothing was deleted. Start a gateway of this release first.");
+
                 await Database.Of(parsed).NoteAsync($"delete the player {player:x16}", "", cancellation);
-                if (!await PlayerRows.TryDeleteAsync(database, player, cancellation))
-                    throw new CommandException(ExitCode.Refused, PlayerRows.IsHere);
+                await PlayerDeletion.RunAsync(database, player, cancellation);
+                await AuditNames.ReplaceAsync(database, cancellation);
                 output.Say($"Deleted {parsed.GetRequiredValue(Name)}. The player's structures remain, under the player id {player:x16}.");
             }),
         };

@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Ops.Smoke;
 /// <summary><c>ops smoke</c>: checks an installation as a player does. <c>helm test</c> runs it.</summary>
 internal static class SmokeCommand
 {
-    // The gateway deletes an account only a minute after its last ticket, and limits the attempts.
+    // The gateway limits the attempts.
     private static readonly TimeSpan DeleteEvery = TimeSpan.FromSeconds(16);
     private const int DeleteTriesMax = 10;
 
@@ -52,7 +52,7 @@ internal static class SmokeCommand
             if (failure is not null)
                 errors.Say(failure);
 
-            output.Say("Deleting the account, which takes about a minute.");
+            output.Say("Deleting the account.");
             await DeleteAsync(handler, gateway.Address, new(name, password), cancellation);
             output.Say(failure is null ? "The smoke test passed." : throw new CommandException(ExitCode.Refused, "The smoke test failed."));
         });
@@ -81,7 +81,7 @@ internal static class SmokeCommand
             if (answer.IsSuccessStatusCode)
                 return;
 
-            var mayPass = answer.StatusCode is HttpStatusCode.Conflict or HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable;
+            var mayPass = answer.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable;
             if (!mayPass || tries == DeleteTriesMax)
             {
                 throw new CommandException(

@@ -31,9 +31,27 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
 
     public Status LogIn(string name, string password, ref uint number) => LogIn(new PlayerLogin(gateway, name, password), ref number);
 
-    public Status Resume(string name, string token, ref uint number) => string.IsNullOrWhiteSpace(token)
-        ? throw new ArgumentException("refresh_token is empty.")
-        : LogIn(PlayerLogin.FromRefreshToken(gateway, name, token.Trim()), ref number);
+    public Status Resume(string name, string token, ref uint number)
+    {
+        if (string.IsNullOrWhiteSpace(token))
+            throw new ArgumentException("refresh_token is empty.");
+
+        var login = PlayerLogin.FromRefreshToken(gateway, name, token);
+        return StartLogin(ref number, async () =>
+        {
+            login.RefreshTokenChanged += StoreRetry;
+            await login.LogInAsync();
+            login.RefreshTokenChanged -= StoreRetry;
+            return new() { Login = login };
+        });
+
+        // The request waits until the host has stored what repeats it. The token after it comes with the request's end.
+        void StoreRetry(string? changed)
+        {
+            if (changed?.StartsWith(token.Trim(), StringComparison.Ordinal) is true)
+                Store(login, changed);
+        }
+    }
 
     public Status SignIn(string? name, ref uint number) => StartLogin(ref number, async () =>
     {
@@ -99,11 +117,8 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
         login.RefreshTokenChanged += token =>
         {
             // The token of a replaced login must not overwrite the one that the host has stored since.
-            if (_login != login)
-                return;
-
-            TellToken(login, token);
-            login.TokenStored = _proofs.CatchUpAsync();
+            if (_login == login)
+                Store(login, token);
         };
     }
 
@@ -168,6 +183,12 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
             events.Add(new(new() { Kind = EventKind.RequestRow, Number = number, Value = row.Experience }, Name: row.Name));
         var done = new ClientEvent { Kind = EventKind.RequestDone, Number = number, Failure = ending.Failure, Value = ending.Value };
         events.Add(new(done, ending.Text, Subject: ending.Login));
+    }
+
+    private void Store(PlayerLogin login, string? token)
+    {
+        TellToken(login, token);
+        login.TokenStored = _proofs.CatchUpAsync();
     }
 
     private void TellToken(PlayerLogin login, string? token) => events.Add(new(new() { Kind = EventKind.RefreshToken }, token, login.Name));

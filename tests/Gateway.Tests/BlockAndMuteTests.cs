@@ -42,7 +42,7 @@ public sealed class BlockAndMuteTests(GatewayFixture fixture) : IClassFixture<Ga
     public async Task An_operator_mutes_lists_and_unmutes_with_an_audit_trail()
     {
         var (name, key) = (fixture.NewName(), await KeyAsync(OperatorRole.Operator));
-        var (_, token) = await fixture.Gateway.LogInAsync(name);
+        var (player, token) = await fixture.Gateway.LogInAsync(name);
         var route = $"/v1/admin/players/{name}/mute";
 
         Assert.Equal(401, await SendAsync(HttpMethod.Put, route, token, new { reason = "spam" }));
@@ -55,12 +55,12 @@ public sealed class BlockAndMuteTests(GatewayFixture fixture) : IClassFixture<Ga
         var mute = Assert.Single((await ReadAsync("/v1/admin/mutes", key)).GetProperty("mutes").EnumerateArray(), one => $"{one.GetProperty("name")}" == name);
         Assert.Equal(("2099-01-01T00:00:00Z", "it's spam"), (mute.GetProperty("until").GetString(), mute.GetProperty("reason").GetString()));
         Assert.Equal(204, await SendAsync(HttpMethod.Delete, route, key));
-        Assert.Equal(3L, await fixture.ExecuteAsync($"SELECT count(*) FROM audit_log WHERE did IN ('mute {name}', 'unmute {name}')"));
+        Assert.Equal(3L, await fixture.ExecuteAsync($"SELECT count(*) FROM audit_log WHERE did IN ('mute {player}', 'unmute {player}')"));
         Assert.Equal(404, await SendAsync(HttpMethod.Delete, route, key));
     }
 
     [Fact]
-    public async Task Blocks_mutes_teleports_and_history_are_exported_and_deleted_with_the_account()
+    public async Task Blocks_teleports_and_history_are_exported_with_the_mute_and_deleted_with_the_account()
     {
         var (name, other) = (fixture.NewName(), fixture.NewName());
         var (player, token) = await fixture.Gateway.LogInAsync(name);
@@ -78,7 +78,7 @@ public sealed class BlockAndMuteTests(GatewayFixture fixture) : IClassFixture<Ga
         Assert.Equal((other, "spam"), (file.GetProperty("blocks")[0].GetString(), file.GetProperty("mute").GetProperty("reason").GetString()));
         Assert.False(file.GetProperty("teleport").GetProperty("byOperator").GetBoolean());
         Assert.Equal("destroyed", Assert.Single(file.GetProperty("history").EnumerateArray()).GetProperty("action").GetString());
-        foreach (var table in (string[])["blocks", "mutes", "teleports", "structure_events"])
+        foreach (var table in (string[])["blocks", "teleports", "structure_events"])
             Assert.Equal(0L, await fixture.ExecuteAsync($"SELECT count(*) FROM {table} WHERE player = {id}"));
         Assert.Equal(0L, await fixture.ExecuteAsync($"SELECT count(*) FROM blocks WHERE blocked = {id}"));
         Assert.Equal(1L, await fixture.ExecuteAsync("SELECT count(*) FROM structure_events WHERE owner = 77"));

@@ -120,7 +120,7 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
 
         var grants = (await SendAsync(HttpMethod.Get, $"/v1/admin/players/{name}/mail")).Body.EnumerateArray();
         Assert.Equal(["first delivered", "second pending"], grants.Select(grant => $"{grant.GetProperty("key")} {grant.GetProperty("status")}"));
-        Assert.Equal("10 brick (key first)", await fixture.ExecuteAsync($"SELECT min(detail) FROM audit_log WHERE did = 'give {name}'"));
+        Assert.Equal("10 brick (key first)", await fixture.ExecuteAsync($"SELECT min(detail) FROM audit_log WHERE did = 'give {player}'"));
     }
 
     [Theory]
@@ -183,7 +183,7 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
         Assert.Equal<int[]>([201, 200, 200], await OrderAsync());
 
         await using var database = NpgsqlDataSource.Create(fixture.Database);
-        Assert.True(await PlayerRows.TryDeleteAsync(database, Convert.ToInt64(id, 16), default));
+        await PlayerDeletion.RunAsync(database, Convert.ToInt64(id, 16), default);
         await fixture.Gateway.LogInAsync(name);
 
         Assert.Equal<int[]>([404, 410, 410], await OrderAsync());

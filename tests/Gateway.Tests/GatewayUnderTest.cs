@@ -30,6 +30,8 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
 
     public HttpClient Client { get; }
 
+    public IServiceProvider Services => _service!.Services;
+
     public string Output => _process?.Output ?? string.Join('\n', _lines);
 
     public bool HasExited => _process?.HasExited ?? _service!.HasExited;

@@ -10,6 +10,7 @@ namespace PlanetarySurvival.Gateway.Tests;
 public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     private const string Over = "over";
+    private const string Retry = "0123456789abcdef";
 
     [Fact]
     public async Task A_login_is_renewed_at_any_gateway_and_of_its_token_only_a_hash_is_stored()
@@ -46,17 +47,42 @@ public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFi
     }
 
     [Fact]
-    public async Task A_renewal_can_be_repeated_after_any_pause_and_any_number_of_lost_responses()
+    public async Task Its_random_value_repeats_a_renewal_after_any_pause_and_any_number_of_lost_responses()
     {
         var first = await LogInAsync((await CreateAsync()).Name);
         for (var i = 0; i <= LoginSecrets.SuccessorsMax; i++)
         {
-            Assert.NotEqual(Over, await RefreshAsync(first));
+            Assert.NotEqual(Over, await RefreshAsync(first, retry: Retry));
             await ExecuteAsync("renewed_at = renewed_at - INTERVAL '29 days'", first);
         }
 
         Assert.Equal((1 + LoginSecrets.SuccessorsMax) * 32, await SelectAsync("length(successors)", first));
-        Assert.NotEqual(Over, await RefreshAsync(await RefreshAsync(first)));
+        Assert.NotEqual(Over, await RefreshAsync(await RefreshAsync(first, retry: Retry)));
+    }
+
+    [Theory]
+    [InlineData(Retry, null, 0)]
+    [InlineData(Retry, "another random value", 0)]
+    [InlineData(null, null, 31)]
+    [InlineData(null, Retry, 31)]
+    public async Task Nothing_else_repeats_a_renewal_and_the_attempt_ends_the_login(string? owners, string? thiefs, int secondsLater)
+    {
+        var stolen = await LogInAsync((await CreateAsync()).Name);
+        var next = await RefreshAsync(stolen, retry: owners);
+        await ExecuteAsync($"renewed_at = renewed_at - INTERVAL '{secondsLater} seconds'", stolen);
+
+        Assert.Equal((Over, Over), (await RefreshAsync(stolen, retry: thiefs), await RefreshAsync(next)));
+    }
+
+    [Fact]
+    public async Task A_repetition_does_not_extend_the_time_for_repetitions()
+    {
+        var first = await LogInAsync((await CreateAsync()).Name);
+        await RefreshAsync(first);
+        var exchanged = await SelectAsync("renewed_at", first);
+
+        Assert.NotEqual(Over, await RefreshAsync(first));
+        Assert.Equal(exchanged, await SelectAsync("renewed_at", first));
     }
 
     [Theory]
@@ -198,8 +224,8 @@ public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFi
         await RefreshIn(await fixture.Gateway.PostAsync("/v1/sessions", new { name, password = GatewayUnderTest.Password }));
 
     /// <summary>The next refresh token, or that the login is over.</summary>
-    private async Task<string> RefreshAsync(string refresh, GatewayUnderTest? gateway = null) =>
-        await RefreshIn(await (gateway ?? fixture.Gateway).PostAsync("/v1/sessions/refresh", new { refresh }));
+    private async Task<string> RefreshAsync(string refresh, GatewayUnderTest? gateway = null, string? retry = null) =>
+        await RefreshIn(await (gateway ?? fixture.Gateway).PostAsync("/v1/sessions/refresh", new { refresh, retry }));
 
     /// <summary>Leaves the row as a renewal by release 1.2 did.</summary>
     private async Task<string> RefreshAsReleasedAsync(string refresh)

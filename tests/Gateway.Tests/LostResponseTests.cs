@@ -64,6 +64,38 @@ public sealed class LostResponseTests(GatewayFixture fixture) : IClassFixture<Ga
     }
 
     [Fact]
+    public async Task A_killed_game_repeats_its_renewal_but_a_copy_from_before_the_renewal_cannot()
+    {
+        var first = await RegisterAsync();
+        var stored = first.RefreshToken;
+        var killed = PlayerLogin.FromRefreshToken(_client, first.Name, stored!);
+        killed.RefreshTokenChanged += token => stored = token;
+        _network.LosesResponse = _ => true;
+        await Assert.ThrowsAsync<GatewayException>(() => killed.LogInAsync());
+        _network.LosesResponse = _ => false;
+        await fixture.ExecuteAsync("UPDATE logins SET renewed_at = renewed_at - INTERVAL '1 day'");
+
+        await PlayerLogin.FromRefreshToken(_client, first.Name, stored!).LogInAsync();
+
+        var thief = PlayerLogin.FromRefreshToken(_client, first.Name, first.RefreshToken!);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await Assert.ThrowsAsync<GatewayException>(() => thief.LogInAsync())).Status);
+    }
+
+    [Fact]
+    public async Task A_logout_whose_request_was_lost_can_be_repeated()
+    {
+        var login = await RegisterAsync();
+        var copy = PlayerLogin.FromRefreshToken(_client, login.Name, login.RefreshToken!);
+        _network.Before = _ => throw new HttpRequestException("The request was lost.");
+        await Assert.ThrowsAsync<GatewayException>(() => login.LogOutAsync());
+        _network.Before = _ => Task.CompletedTask;
+
+        await login.LogOutAsync();
+
+        await Assert.ThrowsAsync<GatewayException>(() => copy.LogInAsync());
+    }
+
+    [Fact]
     public async Task An_access_token_that_ends_between_its_renewal_and_its_use_is_renewed_again_but_not_for_ever()
     {
         var first = await RegisterAsync();

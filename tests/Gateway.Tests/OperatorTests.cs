@@ -119,8 +119,6 @@ public sealed class OperatorTests(GatewayFixture fixture) : IClassFixture<Gatewa
 
         using var rotated = await SendAsync(HttpMethod.Post, $"/v1/admin/keys/{id}/secret", admin);
         var second = (await rotated.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()!;
-        Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (await LookAsync(first), await LookAsync(second)));
-        await fixture.ExecuteAsync($"UPDATE api_keys SET made_at = now() - INTERVAL '25 hours' WHERE id = '{id}'");
         Assert.Equal((HttpStatusCode.Unauthorized, HttpStatusCode.OK), (await LookAsync(first), await LookAsync(second)));
         Assert.Equal(ApiKey.Of(second)!.Hash, await fixture.ExecuteAsync($"SELECT secret FROM api_keys WHERE id = '{id}'"));
 
@@ -184,7 +182,7 @@ public sealed class OperatorTests(GatewayFixture fixture) : IClassFixture<Gatewa
         Assert.Equal((HttpStatusCode.NoContent, HttpStatusCode.NotFound, HttpStatusCode.OK), (lifted.StatusCode, again.StatusCode, back.StatusCode));
 
         Assert.Equal(
-            [$"lift the ban of {name}", $"lift the ban of {name}", $"ban {name.ToUpperInvariant()}", $"kick {name}"], await ReadAuditAsync(key));
+            [$"lift the ban of {name}", $"lift the ban of {name}", $"ban {name}", $"kick {name}"], await ReadAuditAsync(key));
     }
 
     /// <summary>So are drains, and whatever else operators ask of the coordinators through the gateway.</summary>

@@ -64,24 +64,6 @@ public sealed class PlayerFileTests(GatewayFixture fixture) : IClassFixture<Gate
         Assert.Equal((HttpStatusCode.Unauthorized, HttpStatusCode.Unauthorized), (late.StatusCode, data.StatusCode));
     }
 
-    [Fact]
-    public async Task Who_has_just_got_a_ticket_is_deleted_only_when_that_is_good_for_nothing_any_more()
-    {
-        fixture.Mesh.Reset();
-        await fixture.Gateway.FollowsAsync(fixture.Mesh);
-        var (player, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
-        using var ticket = await fixture.Gateway.PostAsync("/v1/tickets", null, token);
-        Assert.Equal(HttpStatusCode.OK, ticket.StatusCode);
-
-        using var early = await DeleteAsync(token, GatewayUnderTest.Password);
-        await fixture.ExecuteAsync($"UPDATE accounts SET ticket_at = ticket_at - INTERVAL '1 minute' WHERE player = {Convert.ToInt64(player, 16)}");
-        using var later = await DeleteAsync(token, GatewayUnderTest.Password);
-        using var next = await fixture.Gateway.PostAsync("/v1/tickets", null, token);
-
-        Assert.Equal(
-            (HttpStatusCode.Conflict, HttpStatusCode.NoContent, HttpStatusCode.Unauthorized), (early.StatusCode, later.StatusCode, next.StatusCode));
-    }
-
     private Task<HttpResponseMessage> DeleteAsync(string token, string? password) =>
         fixture.Gateway.SendAsync(HttpMethod.Delete, "/v1/account", new { password }, token);
 

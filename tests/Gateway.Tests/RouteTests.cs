@@ -2,10 +2,14 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.WebSockets;
 using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Npgsql;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Tests.Mesh;
 using PlanetarySurvival.Storage;
+using Yarp.ReverseProxy;
+using Yarp.ReverseProxy.Health;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
@@ -60,6 +64,17 @@ public sealed class RouteTests(GatewayFixture fixture) : IClassFixture<GatewayFi
         Assert.Equal(HttpStatusCode.OK, read.StatusCode);
         Assert.NotEqual(fixture.Mesh.Leader, await read.Content.ReadAsStringAsync());
         Assert.Equal(HttpStatusCode.BadGateway, written.StatusCode);
+    }
+
+    [Fact]
+    public void YARP_has_no_reason_to_raise_the_reactivation_period()
+    {
+        var policy = fixture.Gateway.Services.GetRequiredService<IOptions<TransportFailureRateHealthPolicyOptions>>().Value;
+        var clusters = fixture.Gateway.Services.GetRequiredService<IProxyStateLookup>().GetClusters();
+
+        Assert.NotEmpty(clusters);
+        Assert.All(
+            clusters, cluster => Assert.True(policy.DetectionWindowSize <= cluster.Model.Config.HealthCheck!.Passive!.ReactivationPeriod));
     }
 
     [Fact]

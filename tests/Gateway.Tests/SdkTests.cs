@@ -29,12 +29,12 @@ public sealed class SdkTests(GatewayFixture fixture) : IClassFixture<GatewayFixt
         var second = PlayerLogin.FromRefreshToken(Gateway, first.Name, stored[^1]!);
         second.RefreshTokenChanged += stored.Add;
         await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => second.GetFriendsAsync()));
-        Assert.Equal([first.RefreshToken, second.RefreshToken], stored);
-        Assert.NotEqual(stored[0], stored[1]);
+        Assert.Equal([first.RefreshToken, stored[1], second.RefreshToken], stored);
+        Assert.Distinct(stored);
 
         await second.LogOutAsync();
         Assert.Null(stored[^1]);
-        var ended = PlayerLogin.FromRefreshToken(Gateway, first.Name, stored[1]!);
+        var ended = PlayerLogin.FromRefreshToken(Gateway, first.Name, stored[2]!);
         var failure = await Assert.ThrowsAsync<GatewayException>(() => ended.LogInAsync());
         Assert.Equal((GatewayFailure.Unauthorized, null), (failure.Failure, ended.RefreshToken));
         Assert.Contains("expired or was revoked", failure.Message, StringComparison.Ordinal);

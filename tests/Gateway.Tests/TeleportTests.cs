@@ -61,7 +61,7 @@ public sealed class TeleportTests(GatewayFixture fixture) : IClassFixture<Gatewa
 
         var order = await SendAsync(HttpMethod.Post, route, key, new { x = -34.5, y = 8000, z = 2 });
         Assert.Equal((202, true, coolDown), (order.Status, await ReadAsync(player, "due_at <= now()"), await ReadAsync(player, "cool_down_until")));
-        Assert.Equal("to -34.5,8000,2", await fixture.ExecuteAsync($"SELECT detail FROM audit_log WHERE did = 'teleport {name}'"));
+        Assert.Equal("to -34.5,8000,2", await fixture.ExecuteAsync($"SELECT detail FROM audit_log WHERE did = 'teleport {player}'"));
 
         await UpdateAsync(player, "cool_down_until = NULL");
         Assert.Equal(409, (await SendAsync(HttpMethod.Post, Return, token)).Status);
@@ -106,7 +106,8 @@ public sealed class TeleportTests(GatewayFixture fixture) : IClassFixture<Gatewa
 
     private async Task<Answer> SendAsync(HttpMethod method, string path, string token, object? body = null)
     {
-        await fixture.ExecuteAsync("INSERT INTO world_settings VALUES (1, 7, 8000, 1, 1) ON CONFLICT DO NOTHING");
+        await fixture.ExecuteAsync(
+            $"INSERT INTO world_settings VALUES (1, 7, 8000, 1, {WorldSettingsSql.FormatVersion}) ON CONFLICT DO NOTHING");
         using var answer = await fixture.Gateway.SendAsync(method, path, body, token);
         return new Answer((int)answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>(), answer.Headers.RetryAfter?.Delta?.TotalSeconds);
     }

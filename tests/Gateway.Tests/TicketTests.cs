@@ -78,7 +78,7 @@ public sealed class TicketTests(GatewayFixture fixture) : IClassFixture<GatewayF
             tokens.Add((await fixture.Gateway.LogInAsync(fixture.NewName())).Token);
         await using var blocker = new NpgsqlConnection($"{fixture.Database};Application Name=PostgreSQL only");
         await blocker.OpenAsync();
-        await using (var command = new NpgsqlCommand("BEGIN; LOCK TABLE bans", blocker))
+        await using (var command = new NpgsqlCommand("BEGIN; LOCK TABLE accounts", blocker))
             await command.ExecuteNonQueryAsync();
 
         var tickets = Task.WhenAll(tokens.Select(token => TicketAsync(token)));

@@ -71,6 +71,8 @@ public sealed class TokenTests(GatewayFixture fixture) : IClassFixture<GatewayFi
             ["run out"] = Forge(token, (_, claims) => claims["exp"] = DateTimeOffset.UtcNow.AddMinutes(-1).ToUnixTimeSeconds(), Sign),
             ["never runs out"] = Forge(token, (_, claims) => claims.Remove("exp"), Sign),
             ["signed by a stranger"] = Forge(token, (_, _) => { }, text => stranger.SignData(text, HashAlgorithmName.SHA256)),
+            ["the login of another player"] = Forge(token, (_, claims) => claims["sub"] = "0000000000000001", Sign),
+            ["no login"] = Forge(token, (_, claims) => claims.Remove("sid"), Sign),
             ["changed afterwards"] = Forge(token, (_, claims) => claims["sub"] = "0000000000000001", _ => Bytes(token.Split('.')[2])),
         };
 

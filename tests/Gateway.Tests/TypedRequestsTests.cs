@@ -107,14 +107,14 @@ public sealed class TypedRequestsTests(GatewayFixture fixture) : IClassFixture<G
     public async Task A_reset_replaces_even_an_unreadable_password_and_is_audited()
     {
         var name = fixture.NewName();
-        await fixture.Gateway.LogInAsync(name);
+        var (player, _) = await fixture.Gateway.LogInAsync(name);
         await fixture.ExecuteAsync($"UPDATE accounts SET password = 'unreadable' WHERE name = '{name}'");
 
         using var reset = await SendAsync(HttpMethod.Post, $"players/{name}/password");
         var password = (await reset.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("password").GetString()!;
 
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.Unauthorized), (await LogInAsync(name, password), await LogInAsync(name, GatewayUnderTest.Password)));
-        Assert.Equal(1L, await fixture.ExecuteAsync($"SELECT count(*) FROM audit_log WHERE did = 'reset the password of {name}'"));
+        Assert.Equal(1L, await fixture.ExecuteAsync($"SELECT count(*) FROM audit_log WHERE did = 'reset the password of {player}'"));
     }
 
     [Fact]

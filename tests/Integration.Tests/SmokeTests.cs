@@ -15,15 +15,11 @@ public sealed class SmokeTests(MeshApplication mesh)
         await using var ops = ChildProcess.Start(
             "/", ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), "smoke", "--relay-host", "localhost", "--data", mesh.Folder]);
 
-        // An account can be deleted a minute after its last ticket. The test does not wait for that.
-        await using var age = database.CreateCommand("UPDATE accounts SET ticket_at = now() - INTERVAL '1 hour' WHERE name LIKE 'smoke-%'");
-        var exit = ops.WaitForExitAsync(TimeSpan.FromMinutes(3));
-        while (await Task.WhenAny(exit, Task.Delay(200)) != exit)
-            await age.ExecuteNonQueryAsync();
-        await exit;
+        await ops.WaitForExitAsync(TimeSpan.FromMinutes(3));
 
         Assert.True(ops.ExitCode == 0, ops.Output);
         Assert.Matches(@"Entered region (\S+) on .*\nCrossed the border into region (?!\1 )", ops.Output);
-        Assert.Equal(0, await age.ExecuteNonQueryAsync());
+        await using var count = database.CreateCommand("SELECT count(*) FROM accounts WHERE name LIKE 'smoke-%'");
+        Assert.Equal(0L, await count.ExecuteScalarAsync());
     }
 }

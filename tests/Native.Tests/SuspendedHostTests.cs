@@ -75,9 +75,24 @@ public sealed class SuspendedHostTests : IDisposable
 
         renewal = login.LogInAsync();
         var request = NextRequest("/v1/sessions/refresh");
-        Assert.Equal("second", Stored);
+        Assert.StartsWith("second.", Stored, StringComparison.Ordinal);
         Answer(request, Session("third"));
         await renewal;
+    }
+
+    [Fact]
+    public void The_host_stores_what_repeats_a_renewal_before_that_is_sent()
+    {
+        var resume = _scene.Client.ResumeLogin("ada", "stored");
+        var lost = NextRequest("/v1/sessions/refresh");
+        var kept = Stored;
+        Answer(lost, "", status: 503);
+        _scene.Finish(resume);
+
+        _scene.Client.ResumeLogin("ada", kept);
+
+        Assert.Equal($$"""{"refresh":"stored","retry":"{{kept["stored.".Length..]}}"}""", lost.Body);
+        Assert.Equal(lost.Body, NextRequest("/v1/sessions/refresh").Body);
     }
 
     [Fact]

@@ -43,9 +43,10 @@ END
   restore=$!
   await 900 "the restore job has succeeded" k wait --for=condition=Complete job/restore
 
-  # A restore raises the fences and records itself in the audit log.
+  # A restore raises the fences, records itself in the audit log, and keeps the present accounts.
   tables=$(sql reference "SELECT tablename FROM pg_tables WHERE schemaname = 'public'
-    AND tablename NOT IN ('mesh_generation', 'region_fences', 'region_journals', 'audit_log')")
+    AND tablename NOT IN ('mesh_generation', 'region_fences', 'region_journals', 'audit_log',
+      'accounts', 'logins', 'token_keys', 'api_keys', 'deletions')")
   # shellcheck disable=SC2086
   compare $tables
   local compared=$rows
@@ -55,7 +56,7 @@ END
 
   # The game servers' journals hold later changes, which must not come back.
   sleep 15
-  compare accounts players region_chunks
+  compare players region_chunks
   planned checkout true
   result "$compared rows in $(wc -w <<< "$tables") tables equal the backup; its players are back: $(cat "$work/result")"
 }

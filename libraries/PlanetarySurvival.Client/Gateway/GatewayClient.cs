@@ -55,6 +55,9 @@ public sealed partial class GatewayClient : IDisposable
     /// <summary>The gateway's address.</summary>
     public Uri Address { get; }
 
+    /// <summary>The proof of the last sign-in.</summary>
+    internal ProofFields? UsedProof { get; private set; }
+
     /// <summary>Creates an account. Returns false if the name is already taken.</summary>
     public async Task<bool> CreateAccountAsync(string name, string password, CancellationToken cancellation = default)
     {
@@ -76,7 +79,10 @@ public sealed partial class GatewayClient : IDisposable
     {
         try
         {
-            return await RequestSessionAsync(Post("v1/sessions/identity", wanted, GatewayJson.Default.SignInRequest), cancellation).ConfigureAwait(false);
+            var request = Post("v1/sessions/identity", wanted, GatewayJson.Default.SignInRequest);
+            var session = await RequestSessionAsync(request, cancellation).ConfigureAwait(false);
+            UsedProof = wanted.Proof;
+            return session;
         }
         catch (GatewayException exception) when (exception.Status == HttpStatusCode.NotFound && !wanted.Create)
         {
@@ -85,10 +91,12 @@ public sealed partial class GatewayClient : IDisposable
     }
 
     /// <summary>
-    /// Renews a login without the password. If it is over, that is <see cref="GatewayFailure.Unauthorized"/>. It may be repeated.
+    /// Renews a login without the password. If it is over, that is <see cref="GatewayFailure.Unauthorized"/>. The same
+    /// <paramref name="retry"/> repeats it.
     /// </summary>
-    internal Task<GatewaySession> RefreshAsync(string refresh, CancellationToken cancellation = default) =>
-        RequestSessionAsync(Post("v1/sessions/refresh", new RefreshRequest(refresh), GatewayJson.Default.RefreshRequest), cancellation);
+    internal Task<GatewaySession> RefreshAsync(string refresh, string? retry, CancellationToken cancellation = default) =>
+        RequestSessionAsync(
+            Post("v1/sessions/refresh", new RefreshRequest(refresh, retry), GatewayJson.Default.RefreshRequest), cancellation);
 
     /// <summary>Ends a login: its refresh token is good for nothing any more.</summary>
     internal async Task LogOutAsync(string refresh, CancellationToken cancellation = default)

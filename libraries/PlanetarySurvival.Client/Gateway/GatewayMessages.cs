@@ -7,7 +7,7 @@ internal sealed record Credentials(string Name, string Password);
 
 internal sealed record NoFields;
 
-internal sealed record RefreshRequest(string Refresh);
+internal sealed record RefreshRequest(string Refresh, string? Retry = null);
 
 internal sealed record SessionAnswer(string? Token, DateTimeOffset Expires, string? Refresh, string? Name);
 

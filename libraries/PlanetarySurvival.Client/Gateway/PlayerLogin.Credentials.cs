@@ -60,7 +60,7 @@ public sealed partial class PlayerLogin
         string? unused = null;
         await ReplaceSessionAsync(() =>
         {
-            unused = RefreshToken;
+            unused = _session?.Refresh;
             _proposedPassword = null;
             return Task.FromResult<GatewaySession?>(previous);
         }, CancellationToken.None).ConfigureAwait(false);
@@ -71,7 +71,7 @@ public sealed partial class PlayerLogin
 
     private async Task<AccountChange> ConfirmAsync(string? password, CancellationToken cancellation) =>
         password is not null ? new AccountChange(password)
-        : _prove is not null ? new AccountChange(null, await ProveAsync(_prove, cancellation).ConfigureAwait(false))
+        : _prove is not null ? new AccountChange(null, await ProveAsync(gateway, _prove, cancellation).ConfigureAwait(false))
         : throw CannotConfirm();
 
     private static GatewayException CannotConfirm() =>

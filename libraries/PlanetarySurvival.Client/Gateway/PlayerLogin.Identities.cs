@@ -83,15 +83,22 @@ public sealed partial class PlayerLogin
 
         async Task<(GatewaySession?, string)> PresentAsync()
         {
-            var proof = await ProveAsync(prove, cancellation).ConfigureAwait(false);
+            var proof = await ProveAsync(gateway, prove, cancellation).ConfigureAwait(false);
             return (await gateway.SignInAsync(new SignInRequest(proof, name, create), cancellation).ConfigureAwait(false), proof.Provider);
         }
     }
 
-    private static async Task<ProofFields> ProveAsync(Func<CancellationToken, Task<IdentityProof>> prove, CancellationToken cancellation)
+    private static async Task<ProofFields> ProveAsync(
+        GatewayClient gateway, Func<CancellationToken, Task<IdentityProof>> prove, CancellationToken cancellation)
     {
         try
         {
+            var proof = (await prove(cancellation).ConfigureAwait(false)).Fields;
+            if (proof.Provider != "oidc" || proof != gateway.UsedProof)
+                return proof;
+
+            // Without a nonce, a provider may issue the same ID token twice within a second.
+            await Task.Delay(TimeSpan.FromSeconds(1), cancellation).ConfigureAwait(false);
             return (await prove(cancellation).ConfigureAwait(false)).Fields;
         }
         catch (Exception exception) when (!cancellation.IsCancellationRequested)

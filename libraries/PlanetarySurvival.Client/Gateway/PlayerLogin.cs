@@ -1,4 +1,5 @@
 using System.Net;
+using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
@@ -25,10 +26,13 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     // The new password of a change that the gateway has not confirmed. It may have either one.
     private string? _proposedPassword;
 
+    // The token of a logout that the gateway has not confirmed.
+    private string? _unrevoked;
+
     /// <summary>
-    /// Raised with each new <see cref="RefreshToken"/>, and with null when the login has ended. Store it at once: after the next
-    /// renewal, a use of the previous one ends the login. The handler runs on the thread pool and must not wait for another call of
-    /// this login.
+    /// Raised with each new <see cref="RefreshToken"/>, which changes before and after each renewal, and with null when the login has
+    /// ended. Store it before the handler returns: a use of an earlier one ends the login. The handler runs on the thread pool and must
+    /// not wait for another call of this login.
     /// </summary>
     public event Action<string?>? RefreshTokenChanged;
 
@@ -36,7 +40,7 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     public string Name { get; } = name.Trim();
 
     /// <summary>The secret for <see cref="FromRefreshToken"/>, valid until 30 days after the password was entered; null if not logged in.</summary>
-    public string? RefreshToken => _session?.Refresh;
+    public string? RefreshToken => _session?.Stored;
 
     /// <summary>
     /// For a handler of <see cref="RefreshTokenChanged"/> that only queues the token: completes once it is stored. Until then, nothing
@@ -52,7 +56,7 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     public static PlayerLogin FromRefreshToken(GatewayClient gateway, string name, string refreshToken, TimeProvider? time = null)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(refreshToken);
-        return new PlayerLogin(gateway, name, "", time) { _password = null, _session = new GatewaySession("", DateTimeOffset.UnixEpoch, refreshToken) };
+        return new PlayerLogin(gateway, name, "", time) { _password = null, _session = GatewaySession.OfStored(refreshToken.Trim()) };
     }
 
     /// <summary>Logs in now, so that a wrong password or an ended login throws immediately. Otherwise the first request logs in.</summary>
@@ -64,14 +68,15 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
 
     /// <summary>
     /// Discards the session and revokes its refresh token at the gateway. Other devices stay logged in. The next request logs in again, if this login has a
-    /// password or a provider.
+    /// password or a provider. After a failure, call it again.
     /// </summary>
     public Task LogOutAsync(CancellationToken cancellation = default) => ReplaceSessionAsync(async () =>
     {
-        var refresh = RefreshToken;
+        _unrevoked = _session?.Refresh ?? _unrevoked;
         Keep(null);
-        if (refresh is not null)
-            await gateway.LogOutAsync(refresh, cancellation).ConfigureAwait(false);
+        if (_unrevoked is not null)
+            await gateway.LogOutAsync(_unrevoked, cancellation).ConfigureAwait(false);
+        _unrevoked = null;
         return null;
     }, cancellation);
 
@@ -141,7 +146,9 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
             if (needsRenewal)
             {
                 session = await ReplaceSessionAsync(
-                    async () => _session is { } newer && newer != session ? newer : await RenewAsync(cancellation).ConfigureAwait(false),
+                    async () => _session is { Retry: null } newer && newer != session
+                        ? newer
+                        : await RenewAsync(cancellation).ConfigureAwait(false),
                     cancellation).ConfigureAwait(false);
                 renewals++;
             }
@@ -152,7 +159,7 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
             }
             catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized && renewals < RenewalsMax)
             {
-                // The access token has ended: the gateways have new keys, or the device has slept since it was issued.
+                // The access token has ended: its login has, the gateways have new keys, or the device has slept since it was issued.
             }
         }
     }
@@ -173,12 +180,15 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
 
     private async Task<GatewaySession> RenewAsync(CancellationToken cancellation)
     {
-        if (RefreshToken is { } refresh)
+        if (_session is { Refresh: { } refresh } session)
         {
+            // The game stores the random value first, so that it can repeat the request even if it is killed.
+            var retry = session.Retry ?? Convert.ToHexString(RandomNumberGenerator.GetBytes(16));
+            Keep(session with { Retry = retry });
             await TokenStored.WaitAsync(cancellation).ConfigureAwait(false);
             try
             {
-                return await gateway.RefreshAsync(refresh, cancellation).ConfigureAwait(false);
+                return await gateway.RefreshAsync(refresh, retry, cancellation).ConfigureAwait(false);
             }
             catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized)
             {

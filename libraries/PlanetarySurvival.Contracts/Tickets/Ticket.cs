@@ -17,14 +17,15 @@ namespace PlanetarySurvival.Contracts.Tickets;
 /// <param name="Name">The player's name.</param>
 /// <remarks><code>
 /// offset  size  field
-///      0     2  Version  of this layout, 5
+///      0     2  Version  of this layout, 6
 ///      2     8  Player
 ///     10     8  Session
 ///     18     8  Expires  Unix time in ms
 ///     26    16  Nonce
 ///     42    32  Secret
 ///     74     1  Standby  0 or 1
-///     75   1+n  Server   at most 63 bytes
+///     75    16  Login
+///     91   1+n  Server   at most 63 bytes
 ///      .   1+n  Name     at most 32 bytes
 /// </code></remarks>
 public readonly record struct Ticket(
@@ -34,10 +35,13 @@ public readonly record struct Ticket(
     public static readonly TimeSpan LifetimeMax = TimeSpan.FromSeconds(30);
 
     /// <summary>The maximum ticket size in bytes, before encryption.</summary>
-    public const int SizeMax = 77 + ProtocolLimits.ServerNameBytesMax + ProtocolLimits.NameBytesMax;
+    public const int SizeMax = 93 + ProtocolLimits.ServerNameBytesMax + ProtocolLimits.NameBytesMax;
 
-    // Independent of the client protocol: during an upgrade, gateways and servers of both releases must accept each other's tickets.
-    private const ushort LayoutVersion = 5;
+    // Independent of the client protocol, because clients cannot read a ticket.
+    private const ushort LayoutVersion = 6;
+
+    /// <summary>The login that obtained it, with which its connection ends. Empty if no gateway has issued it.</summary>
+    public Guid Login { get; init; }
 
     /// <summary>Writes the ticket and returns its length.</summary>
     public int Write(Span<byte> buffer)
@@ -50,6 +54,7 @@ public readonly record struct Ticket(
         writer.Guid(Nonce);
         Secret.Write(ref writer);
         writer.Byte(Standby ? (byte)1 : (byte)0);
+        writer.Guid(Login);
         writer.Text(Server);
         writer.Text(Name);
         return writer.Length;
@@ -67,12 +72,16 @@ public readonly record struct Ticket(
         var nonce = reader.Guid();
         var secret = TicketSecret.Read(ref reader);
         var standby = reader.Byte();
+        var login = reader.Guid();
         var server = reader.Text(ProtocolLimits.ServerNameBytesMax);
         var name = reader.Text(ProtocolLimits.NameBytesMax);
         if (!reader.Complete || version != LayoutVersion || player.IsNone || standby > 1 || expires is < 0 or > 253_402_300_799_999)
             return false;
 
-        ticket = new Ticket(player, session, DateTimeOffset.FromUnixTimeMilliseconds(expires), nonce, secret, standby == 1, server, name);
+        ticket = new Ticket(player, session, DateTimeOffset.FromUnixTimeMilliseconds(expires), nonce, secret, standby == 1, server, name)
+        {
+            Login = login,
+        };
         return true;
     }
 }

@@ -8,9 +8,12 @@ namespace PlanetarySurvival.Storage;
 internal sealed partial record Migration(int Number, string Name, IReadOnlyList<string> Statements)
 {
     /// <summary>The migrations of an assembly in order. Throws if it has none, or two with one number.</summary>
-    public static IReadOnlyList<Migration> ReadAll(Assembly assembly)
+    /// <param name="assembly">What embeds them.</param>
+    /// <param name="prefix">How the names of their resources begin, if it has those of several programs.</param>
+    public static IReadOnlyList<Migration> ReadAll(Assembly assembly, string prefix = "")
     {
         var migrations = assembly.GetManifestResourceNames()
+            .Where(resource => resource.StartsWith(prefix, StringComparison.Ordinal))
             .Select(resource => (resource, match: FileName().Match(resource)))
             .Where(file => file.match.Success)
             .Select(file => Read(assembly, file.resource, file.match))

@@ -7,6 +7,8 @@ public sealed record SchemaStep(string Program, int Number)
 {
     public static readonly SchemaStep Identities = new("Gateway", 8);
     public static readonly SchemaStep BlocksMutesAndTeleports = new("Gateway", 9);
+    public static readonly SchemaStep Deletions = new("Gateway", 12);
+    public static readonly SchemaStep Players = new("GameServer", 1);
     public static readonly SchemaStep Removals = new("GameServer", 12);
     public static readonly SchemaStep StructureEvents = new("GameServer", 13);
 

@@ -12,23 +12,13 @@ public static class ApiKeyRows
     /// <summary>So long before a key expires, the gateway and <c>ops key list</c> warn of it.</summary>
     public static readonly TimeSpan WarningTime = TimeSpan.FromDays(14);
 
-    /// <summary>Reads all keys with the columns that <see cref="Import"/> takes.</summary>
-    public const string Export = "SELECT id, name, role, secret, former, made_at, expires_at, used_at FROM api_keys ORDER BY made_at, id";
-
-    /// <summary>Inserts a row of <see cref="Export"/>.</summary>
-    public const string Import = "INSERT INTO api_keys (id, name, role, secret, former, made_at, expires_at, used_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
-
-    /// <summary>Deletes all keys.</summary>
-    public const string Clear = "DELETE FROM api_keys";
-
     /// <summary>What <see cref="IsName"/> asks for, for error messages.</summary>
     public const string NameRule = "identify the key's owner in 1 to 64 characters, without control characters";
 
-    // After a rotation both secrets are good for a day, so that its programs can be given the new one in peace.
     private const string Use =
         """
         SELECT name, role, coalesce(used_at < now() - INTERVAL '1 minute', true) FROM api_keys
-        WHERE id = $1 AND expires_at > now() AND (secret = $2 OR (former = $2 AND made_at > now() - INTERVAL '1 day'))
+        WHERE id = $1 AND expires_at > now() AND secret = $2
         """;
 
     /// <summary>Whether a key may have this name.</summary>
@@ -47,12 +37,12 @@ public static class ApiKeyRows
         return key;
     }
 
-    /// <summary>Gives a key another secret; null if there is no such key, or it has run out.</summary>
+    /// <summary>Replaces a key's secret at once; null if there is no such key, or it has run out.</summary>
     public static async Task<ApiKey?> RotateAsync(NpgsqlDataSource database, string id, CancellationToken cancellation)
     {
         var key = ApiKey.Draw(id);
         return await database.ChangeRowsAsync(
-            "UPDATE api_keys SET former = secret, secret = $2, made_at = now() WHERE id = $1 AND expires_at > now()", [id, key.Hash],
+            "UPDATE api_keys SET former = NULL, secret = $2, made_at = now() WHERE id = $1 AND expires_at > now()", [id, key.Hash],
             cancellation) > 0 ? key : null;
     }
 

@@ -3,35 +3,11 @@ using Npgsql;
 
 namespace PlanetarySurvival.Storage;
 
-/// <summary>All rows that speak of one player, whichever program wrote them: to read them, and to delete them.</summary>
+/// <summary>Reads all rows that speak of one player, whichever program wrote them.</summary>
 public static class PlayerRows
 {
-    /// <summary>Why <see cref="TryDeleteAsync"/> refuses.</summary>
-    public const string IsHere = "The player is in the world, or received a ticket within the last minute. Disconnect and retry in a minute.";
-
     private const double UnitsPerMetre = 1024;
     private const int EventsMax = 10_000;
-
-    /// <summary>
-    /// Game servers save players by changing their rows. They make one only for who comes with a ticket, which is good for half a minute: what is deleted after
-    /// that stays deleted, whatever is saved late. That a process has the player means nothing any more once others have all its regions.
-    /// </summary>
-    private const string WhetherHere =
-        """
-        SELECT player FROM accounts WHERE player = $1 AND ticket_at > now() - INTERVAL '1 minute'
-        UNION ALL SELECT player FROM players WHERE player = $1 AND online_incarnation IN (SELECT incarnation FROM region_fences)
-        """;
-
-    // Foreign keys delete identities, blocks, mutes and teleports with the account.
-    private static readonly string[] Deletion =
-    [
-        "DELETE FROM players WHERE player = $1",
-        "DELETE FROM friends WHERE player = $1 OR friend = $1",
-        LoginsSql.DeleteOfPlayer,
-        "DELETE FROM bans WHERE player = $1",
-        "UPDATE authority_transfers SET player = 0 WHERE player = $1",
-        "DELETE FROM accounts WHERE player = $1",
-    ];
 
     /// <summary>Reads what there is about a player; null if there is no such account. Throws what the database throws.</summary>
     public static Task<PlayerFile?> ReadAsync(NpgsqlDataSource database, long player, CancellationToken cancellation) =>
@@ -70,35 +46,6 @@ public static class PlayerRows
     public static Task<List<PlayerIdentity>> ReadIdentitiesAsync(NpgsqlConnection connection, long player, CancellationToken cancellation) => ReadAsync(
         connection, IdentitiesSql.OfPlayer, player,
         row => new PlayerIdentity(row.GetString(0).Split(' ')[0], row.GetString(1), row.GetString(2), row.GetDateTime(3)), cancellation);
-
-    /// <summary>
-    /// Deletes the account and all that there is about the player. What it has built stays, under a number that names nobody any more. False, and nothing
-    /// is deleted, while the player is here or may come in. Throws what the database throws.
-    /// </summary>
-    public static Task<bool> TryDeleteAsync(NpgsqlDataSource database, long player, CancellationToken cancellation) =>
-        database.RunSerializableAsync(async (connection, token) =>
-        {
-            if (await ReadAsync(connection, WhetherHere, player, row => row.GetInt64(0), token) is not [])
-                return false;
-
-            await using var batch = new NpgsqlBatch(connection);
-            foreach (var sql in Deletion)
-                batch.BatchCommands.Add(Commands.ForBatch(sql, player));
-            if (await SchemaStep.StructureEvents.IsAppliedAsync(connection, token))
-                batch.BatchCommands.Add(Commands.ForBatch(StructureEventsSql.ForgetPlayer, player));
-            if (await SchemaStep.Game.IsAppliedAsync(connection, token))
-                batch.BatchCommands.Add(Commands.ForBatch(MailSql.DeleteOfPlayer, player));
-            if (await SchemaStep.Aging.IsAppliedAsync(connection, token))
-                batch.BatchCommands.Add(RetiredMail.Add(await RetiredMail.HashesOfAsync(connection, player, token)));
-            if (await SchemaStep.Reports.IsAppliedAsync(connection, token))
-            {
-                batch.BatchCommands.Add(Commands.ForBatch(ReportsSql.DeleteOfPlayer, player));
-                batch.BatchCommands.Add(Commands.ForBatch(ReportsSql.DeleteLinesOfPlayer, player));
-            }
-
-            await batch.ExecuteNonQueryAsync(token);
-            return true;
-        }, cancellation);
 
     // The program that creates a table may not have migrated this world yet.
     private static async Task<PlayerFile> AddNewerTablesAsync(PlayerFile file, NpgsqlConnection connection, long player, CancellationToken cancellation)

@@ -8,13 +8,21 @@ public sealed record StoredReport(long Id, DateTime At, long Reporter, long Requ
     public static StoredReport Read(NpgsqlDataReader row) =>
         new(row.GetInt64(0), row.GetDateTime(1), row.GetInt64(2), row.GetInt64(3), row.GetInt64(4), row.GetString(5));
 
-    /// <summary>Writes it in the connection's open transaction. Throws what the database throws.</summary>
+    /// <summary>
+    /// Writes it in the connection's open transaction, without the lines of deleted players other than the reported one. Throws what the
+    /// database throws.
+    /// </summary>
     public async Task InsertAsync(NpgsqlConnection connection, IEnumerable<StoredChatLine> lines, CancellationToken cancellation)
     {
+        long[] speakers = [.. lines.Select(line => line.Speaker).Distinct()];
+        var known = await connection.ReadRowsAsync(AccountsSql.Names, [speakers], row => row.GetInt64(0), cancellation);
+        var kept = lines.Where(line => line.Speaker == Reported || known.Contains(line.Speaker)).ToArray();
+
         await using var batch = new NpgsqlBatch(connection);
         batch.BatchCommands.Add(Commands.ForBatch(ReportsSql.Insert, Id, At, Reporter, Request, Reported, Reason));
-        foreach (var (number, line) in lines.Index())
-            batch.BatchCommands.Add(Commands.ForBatch(ReportsSql.InsertLine, Id, number, line.At, line.Speaker, line.Text));
+        batch.BatchCommands.Add(Commands.ForBatch(
+            ReportsSql.InsertLines, Id, Enumerable.Range(0, kept.Length).ToArray(), Array.ConvertAll(kept, line => line.At),
+            Array.ConvertAll(kept, line => line.Speaker), Array.ConvertAll(kept, line => line.Text)));
         await batch.ExecuteNonQueryAsync(cancellation);
     }
 }

@@ -11,6 +11,7 @@ public static class AccountsSql
     public const string IdByName = "SELECT player FROM accounts WHERE name_key = $1";
     public const string SetPassword = "UPDATE accounts SET password = $2 WHERE player = $1";
     public const string Names = "SELECT player, name FROM accounts WHERE player = ANY($1)";
+    public const string Password = "SELECT password FROM accounts WHERE player = $1";
     public const string PageOfIds = "SELECT player FROM accounts WHERE player > $1 ORDER BY player LIMIT 500";
     public const string PageOfPasswords = "SELECT player, password FROM accounts WHERE player > $1 ORDER BY player LIMIT 500";
     public const string ReplacePassword = "UPDATE accounts SET password = $3 WHERE player = $1 AND password = $2";
@@ -18,7 +19,7 @@ public static class AccountsSql
 
     public const string NextSession =
         """
-        UPDATE accounts SET session = session + 1, ticket_at = now(), ticket_client = $2
+        UPDATE accounts SET session = session + 1, ticket_client = $2
         WHERE player = $1 AND (session <= $3 OR ticket_client = $2) RETURNING session
         """;
 

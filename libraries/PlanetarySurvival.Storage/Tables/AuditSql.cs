@@ -1,11 +1,23 @@
 namespace PlanetarySurvival.Storage;
 
-/// <summary>The statements on <c>audit_log</c>. None changes a row.</summary>
+/// <summary>
+/// The statements on <c>audit_log</c>. Its column <c>player</c> is whom an entry is about, 0 for nobody, and null until
+/// <see cref="AuditNames"/> has read the entry.
+/// </summary>
 public static class AuditSql
 {
     public const string Insert = "INSERT INTO audit_log (id, who, did, detail) VALUES ($1, $2, $3, $4)";
+    public const string InsertAbout = "INSERT INTO audit_log (id, who, did, detail, player) VALUES ($1, $2, $3, $4, $5)";
     public const string DeleteOlder = "DELETE FROM audit_log WHERE id IN (SELECT id FROM audit_log WHERE at < $1 ORDER BY at LIMIT 1000)";
-    public const string Newest = "SELECT at, who, did, detail FROM audit_log WHERE at < $1 ORDER BY at DESC LIMIT $2";
-    public const string ExportSince = "SELECT id, at, who, did, detail FROM audit_log WHERE at >= $1";
-    public const string Import = "INSERT INTO audit_log (id, at, who, did, detail) VALUES ($1, $2, $3, $4, $5) ON CONFLICT (id) DO NOTHING";
+    public const string OfAction = "SELECT at, detail FROM audit_log WHERE did = $1 ORDER BY at DESC";
+
+    public const string Newest =
+        """
+        SELECT at, who, did, detail, a.player, a.name FROM audit_log AS l LEFT JOIN accounts AS a ON a.player = l.player
+        WHERE at < $1 ORDER BY at DESC LIMIT $2
+        """;
+
+    internal const string Unread = "SELECT id, at, did, detail FROM audit_log WHERE player IS NULL LIMIT 500";
+    internal const string Rewrite = "UPDATE audit_log SET did = $2, detail = $3, player = $4 WHERE id = $1";
+    internal const string ForgetDetails = "UPDATE audit_log SET detail = '' WHERE player = $1 AND detail <> ''";
 }

@@ -8,6 +8,7 @@ public static class IdentitiesSql
 {
     public const string OfPlayer = "SELECT provider, issuer, subject, linked_at FROM identities WHERE player = $1 ORDER BY provider";
     public const string Insert = "INSERT INTO identities (provider, issuer, subject, player) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING";
+    public const string DeleteOfPlayer = "DELETE FROM identities WHERE player = $1";
 
     public const string DeleteOfIssuer =
         "DELETE FROM identities WHERE player = $1 AND provider IN ($2::TEXT, $2::TEXT || ' ' || $3::TEXT) AND issuer = $3";

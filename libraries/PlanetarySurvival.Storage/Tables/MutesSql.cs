@@ -6,7 +6,16 @@ public static class MutesSql
     public const string MutedAmong = "SELECT player FROM mutes WHERE player = ANY($1) AND until > now()";
     public const string Latest = "SELECT until, reason FROM mutes WHERE player = $1";
     public const string Lift = "DELETE FROM mutes WHERE player = $1 AND until > now()";
-    public const string All = "SELECT name, until, reason, m.player FROM mutes AS m JOIN accounts AS a ON a.player = m.player WHERE until > now() ORDER BY 1";
+
+    /// <summary>The name is null for a deleted player.</summary>
+    public const string All =
+        """
+        SELECT name, until, reason, m.player FROM mutes AS m LEFT JOIN accounts AS a ON a.player = m.player
+        WHERE until > now() ORDER BY 1
+        """;
+
+    public const string DeleteOfDeleted =
+        "DELETE FROM mutes WHERE until < $1 AND NOT EXISTS (SELECT 1 FROM accounts AS a WHERE a.player = mutes.player)";
 
     /// <summary>Writes nothing if the account does not exist.</summary>
     public const string Save =

@@ -6,10 +6,11 @@ public static class ReportsSql
     public const string ById = Select + "WHERE id = $1";
     public const string ByRequest = Select + "WHERE reporter = $1 AND request = $2";
     public const string ByReporter = Select + "WHERE reporter = $1 ORDER BY at DESC";
-    public const string PageSince = Select + "WHERE at >= $1 AND id > $2 ORDER BY id LIMIT 50";
     public const string Lines = "SELECT at, speaker, said FROM player_report_lines WHERE report = $1 ORDER BY number";
-    public const string DeleteOfPlayer = "DELETE FROM player_reports WHERE reporter = $1 OR reported = $1";
-    public const string DeleteLinesOfPlayer = "DELETE FROM player_report_lines WHERE speaker = $1";
+
+    /// <summary>A player's lines, except in the reports about it.</summary>
+    public const string DeleteLinesOfBystander =
+        "DELETE FROM player_report_lines WHERE speaker = $1 AND report NOT IN (SELECT id FROM player_reports WHERE reported = $1)";
 
     /// <summary>A reporter's reports of the last 24 hours, and the time.</summary>
     public const string CountOfDay = "SELECT count(*), now() FROM player_reports WHERE reporter = $1 AND at > now() - INTERVAL '24 hours'";
@@ -24,11 +25,10 @@ public static class ReportsSql
     internal const string Insert =
         "INSERT INTO player_reports (id, at, reporter, request, reported, reason) VALUES ($1, $2, $3, $4, $5, $6)";
 
-    /// <summary>Writes nothing if the speaker has been deleted.</summary>
-    internal const string InsertLine =
+    internal const string InsertLines =
         """
         INSERT INTO player_report_lines (report, number, at, speaker, said)
-        SELECT $1::INT8, $2::INT4, $3::TIMESTAMPTZ, player, $5::TEXT FROM accounts WHERE player = $4
+        SELECT $1::INT8, * FROM ROWS FROM (unnest($2::INT4[]), unnest($3::TIMESTAMPTZ[]), unnest($4::INT8[]), unnest($5::TEXT[]))
         """;
 
     private const string Select = "SELECT id, at, reporter, request, reported, reason FROM player_reports ";

@@ -52,7 +52,7 @@ public sealed class GatewayClientTests
         await cancellation.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => renewal);
-        Assert.Equal("stored", login.RefreshToken);
+        Assert.StartsWith("stored.", login.RefreshToken, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -98,7 +98,9 @@ internal sealed class TestGateway : IDisposable
             "/v1/accounts" => _accounts.TryAdd(NameIn(body), body) ? (201, "{}") : (409, """{"title":"The name is taken."}"""),
             "/v1/sessions" when request.Method == "DELETE" => LogOut(body),
             "/v1/sessions" => LogIn(body),
-            "/v1/sessions/refresh" => body == $$"""{"refresh":"{{Refresh}}"}""" ? (200, SessionBody()) : (401, """{"title":"The login is over."}"""),
+            "/v1/sessions/refresh" => body.StartsWith($$"""{"refresh":"{{Refresh}}","retry":""", StringComparison.Ordinal)
+                ? (200, SessionBody())
+                : (401, """{"title":"The login is over."}"""),
             "/v1/tickets" => Ticket(request),
             "/v1/names" => Names(request.Query["players"].ToString().Split(',')),
             _ => Answers.GetValueOrDefault($"{request.Method} {request.Path}", (404, "")),

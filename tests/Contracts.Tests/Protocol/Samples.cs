@@ -84,7 +84,10 @@ internal static class Samples
 
     public static readonly Ticket Ticket = new(
         Player, 3, DateTimeOffset.FromUnixTimeMilliseconds(1_795_437_030_000), new Guid("ffeeddcc-bbaa-9988-7766-554433221100"), TicketSecret, true,
-        "game-server-2", "Ada");
+        "game-server-2", "Ada")
+    {
+        Login = new Guid("00112233-4455-6677-8899-aabbccddeeff"),
+    };
 
     public static readonly ActionAnswer ActionAnswer = new(42, ActionRefusal.None, 3, 0, Iron(64), Carried());
 

@@ -50,7 +50,7 @@ public sealed class ReportStoreTests(WorldDatabase world) : IClassFixture<WorldD
     public async Task An_unknown_player_and_an_outage_are_answered_and_store_nothing()
     {
         await using var server = await StartAsync();
-        Assert.Equal([ReportOutcome.UnknownPlayer], await StoreAsync(server, Report(3, 1) with { Report = new(1, new PlayerId(404), "") }));
+        Assert.Equal([ReportOutcome.UnknownPlayer], await StoreAsync(server, Report(3, 1) with { Report = new(1, new PlayerId(405), "") }));
 
         await world.ExecuteAsync("ALTER TABLE player_report_lines RENAME TO unavailable");
         var outcomes = await StoreAsync(server, Report(3, 2), Report(3, 3));
@@ -59,6 +59,15 @@ public sealed class ReportStoreTests(WorldDatabase world) : IClassFixture<WorldD
         Assert.Equal([ReportOutcome.Unavailable, ReportOutcome.Unavailable], outcomes);
         Assert.Equal(0, await CountAsync(reporter: 3));
         Assert.Equal([ReportOutcome.Stored], await StoreAsync(server, Report(3, 2)));
+    }
+
+    [Fact]
+    public async Task A_player_who_was_heard_is_reported_with_its_lines_after_it_has_deleted_its_account()
+    {
+        await using var server = await StartAsync();
+
+        Assert.Equal([ReportOutcome.Stored], await StoreAsync(server, Report(5, 1) with { Report = new(1, new PlayerId(404), "") }));
+        Assert.Equal("gone", await world.ScalarAsync<string>("SELECT said FROM player_report_lines WHERE speaker = 404"));
     }
 
     [Fact]

@@ -14,6 +14,9 @@ internal sealed class FakeStores : IAsyncDisposable
     public const uint App = 480;
     public const uint OtherApp = 9000;
 
+    /// <summary>The mock ignores the rest of a ticket, so that one ticket has many spellings.</summary>
+    private const int CheckedDigits = 48;
+
     private readonly ConcurrentDictionary<string, (ulong User, uint App, string Service)> _issued = new();
     private readonly WebApplication _server;
 
@@ -55,8 +58,9 @@ internal sealed class FakeStores : IAsyncDisposable
     /// <summary>What the platform's SDK gives a game. Each call makes a new proof.</summary>
     public IdentityProof Prove(string provider, ulong user, uint app = App, string service = "planetary-survival")
     {
-        var token = RandomNumberGenerator.GetHexString(provider == "steam" ? 2 * 2560 : 64);
-        _issued[token] = (user, app, service);
+        var token =
+            provider == "steam" ? $"14000000{RandomNumberGenerator.GetHexString(2 * 2556)}" : RandomNumberGenerator.GetHexString(64);
+        _issued[provider == "steam" ? token[..CheckedDigits] : token] = (user, app, service);
         return provider == "steam" ? IdentityProof.Steam(Convert.FromHexString(token))
             : app == OtherApp ? IdentityProof.Meta(user, token, app)
             : IdentityProof.Meta(user, token);
@@ -68,7 +72,8 @@ internal sealed class FakeStores : IAsyncDisposable
     {
         if (key != ValidSecret)
             return Results.Content("<html>Forbidden</html>", "text/html", statusCode: 403);
-        if (!_issued.TryGetValue(ticket, out var issued) || (identity ?? issued.Service) != issued.Service)
+        if (!_issued.TryGetValue(ticket[..CheckedDigits].ToUpperInvariant(), out var issued) ||
+            (identity ?? issued.Service) != issued.Service)
             return Error(101, "Invalid ticket");
 
         // With Family Sharing, the game's owner is somebody else.

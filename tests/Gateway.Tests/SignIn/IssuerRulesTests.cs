@@ -88,16 +88,42 @@ public sealed class IssuerRulesTests(GatewayFixture fixture) : IClassFixture<Gat
     [Fact]
     public async Task One_account_has_identities_of_several_issuers()
     {
-        var (google, keycloak) = (Proof(Url, "web", ("sub", "ben")), Proof($"{Url}/realms/game", "keycloak", ("sub", "ben")));
-        var login = await PlayerLogin.SignInAsync(_client, _ => Task.FromResult(google));
+        var login = await PlayerLogin.SignInAsync(_client, _ => Task.FromResult(Google()));
 
-        await login.LinkAsync(keycloak);
-        Assert.Equal(login.Name, await NameAsync(keycloak));
+        await login.LinkAsync(Keycloak());
+        Assert.Equal(login.Name, await NameAsync(Keycloak()));
         Assert.Equal(["oidc", "oidc"], await login.GetLinkedProvidersAsync());
 
         await login.UnlinkAsync("oidc");
-        Assert.Equal(login.Name, await NameAsync(google));
-        Assert.NotEqual(login.Name, await NameAsync(keycloak));
+        Assert.Equal(login.Name, await NameAsync(Google()));
+        Assert.NotEqual(login.Name, await NameAsync(Keycloak()));
+
+        IdentityProof Google() => Proof(Url, "web", ("sub", "ben"));
+
+        IdentityProof Keycloak() => Proof($"{Url}/realms/game", "keycloak", ("sub", "ben"));
+    }
+
+    [Fact]
+    public async Task An_ID_token_serves_one_request_however_its_signature_is_written()
+    {
+        var proof = Proof(Url, "web", ("sub", "cleo"));
+        await NameAsync(proof);
+
+        await AssertFailsAsync(IdentityProof.OpenIdConnect($" {proof.Fields.Token}"), "401: The proof has been used");
+        await AssertFailsAsync(IdentityProof.OpenIdConnect($"{proof.Fields.Token}=="), "401");
+    }
+
+    [Fact]
+    [Trait("Tier", "2")]
+    public async Task A_provider_that_repeats_a_token_is_asked_once_more()
+    {
+        var same = Proof(Url, "web", ("sub", "dan"));
+        var proofs = new Queue<IdentityProof>([Proof(Url, "web", ("sub", "dan")), same, same, Proof(Url, "web", ("sub", "dan"))]);
+        var login = await PlayerLogin.SignInAsync(_client, _ => Task.FromResult(proofs.Dequeue()));
+
+        await login.SetPasswordAsync(GatewayUnderTest.Password);
+
+        Assert.Empty(proofs);
     }
 
     private static IdentityProof Proof(string issuer, string client, (string Name, string Value)? claim = null, SecurityKey? key = null) =>
@@ -105,7 +131,10 @@ public sealed class IssuerRulesTests(GatewayFixture fixture) : IClassFixture<Gat
         {
             Issuer = issuer,
             Audience = client,
-            Claims = new Dictionary<string, object> { ["sub"] = "ada", [claim?.Name ?? "name"] = claim?.Value ?? "Ada" },
+            Claims = new Dictionary<string, object>
+            {
+                ["sub"] = "ada", ["jti"] = $"{Guid.NewGuid()}", [claim?.Name ?? "name"] = claim?.Value ?? "Ada",
+            },
             SigningCredentials = new SigningCredentials(key ?? Key, "RS256"),
         }));
 

@@ -41,7 +41,8 @@ internal sealed class OidcServer : IAsyncDisposable
         var challenge = Base64UrlEncoder.Encode(SHA256.HashData(Encoding.ASCII.GetBytes(verifier)));
         var common = $"client_id={client}&redirect_uri={Issuer}/done";
         using var done = await browser.GetAsync(
-            $"{Issuer}/auth?{common}&response_type=code&scope=openid&login_hint={user}&code_challenge_method=S256&code_challenge={challenge}");
+            $"{Issuer}/auth?{common}&response_type=code&scope=openid&login_hint={user}&nonce={Guid.NewGuid()}" +
+            $"&code_challenge_method=S256&code_challenge={challenge}");
         var code = HttpUtility.ParseQueryString(done.RequestMessage!.RequestUri!.Query)["code"];
         var form = $"{common}&grant_type=authorization_code&code={code}&code_verifier={verifier}";
         using var tokens = await browser.PostAsync($"{Issuer}/token", new StringContent(form, Encoding.UTF8, "application/x-www-form-urlencoded"));

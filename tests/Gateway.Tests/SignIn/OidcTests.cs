@@ -38,6 +38,7 @@ public sealed class OidcTests(GatewayFixture fixture) : IClassFixture<GatewayFix
     {
         var token = await _provider.LogInAsync("ada");
         var name = await SignInAsync(token);
+        await AssertFailsAsync(token, "401: The proof has been used");
         Assert.Equal(name, await SignInAsync(await _provider.LogInAsync("ada")));
         Assert.Equal(name, await SignInAsync(Changed("azp", "launcher")));
         Assert.NotEqual(name, await SignInAsync(await _provider.LogInAsync("Ada")));
@@ -74,14 +75,14 @@ public sealed class OidcTests(GatewayFixture fixture) : IClassFixture<GatewayFix
         await _provider.DisposeAsync();
         await _provider.StartAsync();
         _keyClock.Advance(TimeSpan.FromSeconds(5));
-        var second = await _provider.LogInAsync("grace");
+        var (second, third) = (await _provider.LogInAsync("grace"), await _provider.LogInAsync("grace"));
         Assert.Equal(name, await SignInAsync(second));
         await AssertFailsAsync(first, "401");
 
         await _provider.DisposeAsync();
         _keyClock.Advance(TimeSpan.FromSeconds(5));
         await AssertFailsAsync(first, "503");
-        Assert.Equal(name, await SignInAsync(second));
+        Assert.Equal(name, await SignInAsync(third));
         _keyClock.Advance(TimeSpan.FromHours(1));
         await AssertFailsAsync(second, "503: The sign-in provider oidc is unavailable");
     }

@@ -81,6 +81,35 @@ public sealed class SignInTests(GatewayFixture fixture) : IClassFixture<GatewayF
     }
 
     [Fact]
+    public async Task A_Steam_ticket_serves_one_request_at_any_gateway_and_in_any_spelling()
+    {
+        await using var other = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, _settings);
+        var ticket = _stores.Prove("steam", _user);
+        var proof = ticket.Fields;
+        Assert.Null(await PlayerLogin.TrySignInAsync(_client, _ => Task.FromResult(ticket)));
+
+        var first = await Task.WhenAll(
+            new[] { _gateway, other }.Select(gateway => gateway.PostAsync("/v1/sessions/identity", new { proof })));
+
+        var reply = await Assert.Single(first, answer => answer.IsSuccessStatusCode).Content.ReadFromJsonAsync<JsonElement>();
+        var token = reply.GetProperty("token").GetString()!;
+        foreach (var spelling in (string[])[proof.Token.ToLowerInvariant(), proof.Token.Insert(2, "-"), proof.Token[..48] + "00"])
+        {
+            var again = proof with { Token = spelling };
+            await AssertFailsAsync(
+                _client.SignInAsync(new SignInRequest(again, null, Create: true), default), "401: The proof has been used");
+            Assert.Equal(
+                HttpStatusCode.Forbidden, await ChangeAsync(HttpMethod.Put, "/password", new { proof = again, @new = Password }, token));
+        }
+
+        var link = new { proof = _stores.Prove("steam", _user).Fields, link = _stores.Prove("steam", _user).Fields };
+        Assert.Equal(HttpStatusCode.NoContent, await ChangeAsync(HttpMethod.Post, "/identities", link, token));
+        foreach (var used in new[] { link.proof, link.link })
+            await AssertFailsAsync(
+                _client.SignInAsync(new SignInRequest(used, null, Create: true), default), "401: The proof has been used");
+    }
+
+    [Fact]
     public async Task Providers_are_off_until_configured_and_a_malformed_request_names_its_fault()
     {
         (object Body, string Detail)[] cases =

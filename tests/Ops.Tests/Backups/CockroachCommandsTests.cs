@@ -129,7 +129,7 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
 
     [Fact]
     [Trait("Run", "Soak")]
-    public async Task The_real_schema_is_verified_and_restored_with_raised_fences()
+    public async Task The_real_schema_is_verified_and_restored_with_raised_fences_and_the_present_accounts()
     {
         await MigrateAsync(_world);
         await OpsAsync("backup", "--to", Place);
@@ -140,8 +140,20 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
         };
 
         var verified = await OpsAsync("verify", "--from", Place);
+        var fill = _fillRestored;
+        _fillRestored = async restored =>
+        {
+            await fill(restored);
+            await ExecuteAsync(restored, Decisions.Before);
+        };
+        await ExecuteAsync(_world, Decisions.Before);
+        await using var present =
+            NpgsqlDataSource.Create($"{(await cluster.Server.Value).ConnectionString};Database={_world};Pooling=false");
+        await Decisions.MakeAsync(present);
+        var decided = await Decisions.ReadAsync(present);
         var restored = await OpsAsync("restore", "--from", Place, "--same-world");
 
+        Assert.Equal(decided, await Decisions.ReadAsync(present));
         Assert.Equal((0, "", 0, ""), (verified.Code, verified.Errors, restored.Code, restored.Errors));
         Assert.Equal(16L, await ExecuteAsync(_world, Fences.GenerationSql));
 

@@ -11,7 +11,7 @@ public sealed class RestoredAccessTests(BackedUpWorld world) : IClassFixture<Bac
     private const string OtherKeys = "the account key of another installation";
 
     [Fact]
-    public async Task Removed_keys_stay_removed_and_later_bans_stay_in_force()
+    public async Task Removed_keys_stay_removed_and_bans_are_the_present_ones()
     {
         var (database, place) = (await CreateAsync(Keys), world.NewPlace());
         await using var source = NpgsqlDataSource.Create(database);
@@ -23,20 +23,21 @@ public sealed class RestoredAccessTests(BackedUpWorld world) : IClassFixture<Bac
         await BackedUpWorld.ExecuteAsync(
             database,
             """
-            UPDATE api_keys SET made_at = now() - INTERVAL '2 days'; DELETE FROM bans; INSERT INTO bans VALUES (2, '2099-01-01', 'after');
+            DELETE FROM bans; INSERT INTO bans VALUES (2, '2099-01-01', 'after');
             INSERT INTO audit_log (id, who, did, detail) VALUES (gen_random_uuid(), 'Ada', 'ban player-2', '')
             """);
 
         var restored = await world.RestoreAsync(database, place);
 
         Assert.Equal((0, ""), (restored.Code, restored.Errors));
-        Assert.Matches($"(?s)Stays removed: API key {removed.Id} \\(Eve\\).*Banned again, as in the backup: player-1", restored.Output);
+        Assert.Matches($"Stays removed: API key {removed.Id} \\(Eve\\)", restored.Output);
         Assert.Null(await ApiKeyRows.UseAsync(source, removed, default));
         Assert.Null(await ApiKeyRows.UseAsync(source, leaked, default));
         Assert.NotNull(await ApiKeyRows.UseAsync(source, rotated!, default));
-        Assert.Equal(["before", "after"], await BackedUpWorld.ScalarAsync<string[]>(database, "SELECT array_agg(reason ORDER BY player) FROM bans"));
+        Assert.Equal(["after"], await BackedUpWorld.ScalarAsync<string[]>(database, "SELECT array_agg(reason ORDER BY player) FROM bans"));
         Assert.Equal(
-            ["ban player-2", "restore a backup"], await BackedUpWorld.ScalarAsync<string[]>(database, "SELECT array_agg(did ORDER BY at) FROM audit_log"));
+            ["ban 0000000000000002", "restore a backup"],
+            await BackedUpWorld.ScalarAsync<string[]>(database, "SELECT array_agg(did ORDER BY at) FROM audit_log"));
     }
 
     [Fact]
@@ -46,7 +47,7 @@ public sealed class RestoredAccessTests(BackedUpWorld world) : IClassFixture<Bac
         await using var source = NpgsqlDataSource.Create(database);
         var key = await KeyAsync(source, "Eve");
         await world.OpsAsync("backup", "--database", database, "--to", place);
-        await BackedUpWorld.ExecuteAsync(database, "DELETE FROM api_keys; DELETE FROM accounts");
+        await BackedUpWorld.ExecuteAsync(database, "DROP SCHEMA public CASCADE");
 
         var restored = await world.RestoreAsync(database, place);
 

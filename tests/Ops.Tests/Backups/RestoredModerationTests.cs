@@ -6,7 +6,7 @@ namespace PlanetarySurvival.Ops.Tests.Backups;
 public sealed class RestoredModerationTests(BackedUpWorld world) : IClassFixture<BackedUpWorld>
 {
     [Fact]
-    public async Task A_restore_brings_back_orders_blocks_and_history_and_keeps_later_mutes()
+    public async Task Old_accounts_come_with_their_blocks_and_mutes_and_later_mutes_stay()
     {
         var (database, place) = (await world.CreateAsync(), world.NewPlace());
         await using var littered = await LitteredWorld.FillAsync(database);
@@ -22,21 +22,19 @@ public sealed class RestoredModerationTests(BackedUpWorld world) : IClassFixture
             database,
             """
             TRUNCATE blocks, mutes, removal_orders, teleports, structure_events;
-            INSERT INTO accounts (player, name, name_key, password) VALUES (3, 'Later', 'later', '');
-            INSERT INTO mutes VALUES (2, '2099-01-01', 'after'), (3, '2099-01-01', 'not in the backup')
+            INSERT INTO mutes VALUES (2, '2099-01-01', 'after')
             """);
 
-        var restored = await world.RestoreAsync(database, place);
+        var restored = await world.RestoreAsync(database, place, "--old-accounts");
 
         Assert.Equal((0, ""), (restored.Code, restored.Errors));
-        Assert.Contains("Muted again, as in the backup: Ada.", restored.Output, StringComparison.Ordinal);
         Assert.Equal(["before", "after"], await BackedUpWorld.ScalarAsync<string[]>(database, "SELECT array_agg(reason ORDER BY player) FROM mutes"));
         foreach (var table in (string[])["blocks", "teleports", "removal_orders", "structure_events"])
             Assert.Equal(1, await BackedUpWorld.ScalarAsync<long>(database, $"SELECT count(*) FROM {table}"));
     }
 
     [Fact]
-    public async Task A_restore_keeps_later_grants_and_names_those_whose_player_it_lacks()
+    public async Task A_restore_of_old_accounts_keeps_later_grants_and_names_those_whose_player_it_lacks()
     {
         var (database, place) = (await world.CreateAsync(), world.NewPlace());
         await using var littered = await LitteredWorld.FillAsync(database);
@@ -46,7 +44,7 @@ public sealed class RestoredModerationTests(BackedUpWorld world) : IClassFixture
         await GrantAsync(1, "after");
         await GrantAsync(3, "orphan");
 
-        var restored = await world.RestoreAsync(database, place);
+        var restored = await world.RestoreAsync(database, place, "--old-accounts");
 
         Assert.Matches(@"(?s)grants since the backup \(1\).*player 0+3, who had these grants: orphan", restored.Output);
         Assert.Equal("before after", await littered.ScalarAsync("SELECT string_agg(mail_key, ' ' ORDER BY number) FROM player_mail"));

@@ -28,15 +28,12 @@ public sealed class PlayerCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         var server = new PlayerTable(source, "game-server-0", Guid.NewGuid());
         var claimed = await server.ClaimAsync(new LoadPlayer(1, Ada, 1, Region, new Dictionary<RegionId, ulong> { [Region] = 1 }), default);
 
-        var online = await OpsAsync("player", "delete", "ada", "--yes", "--database", database);
-        await server.SaveAsync(Save(1, claimed.Epoch, online: false), default);
         var unsure = await OpsAsync("player", "delete", "ada", "--database", database);
         var deleted = await OpsAsync("player", "delete", "ada", "--yes", "--database", database);
-        var late = await server.SaveAsync(Save(2, claimed.Epoch, online: true), default);
+        var late = await server.SaveAsync(Save(1, claimed.Epoch, online: true), default);
         var heir = new PlayerTable(source, "game-server-1", Guid.NewGuid());
         var taken = await heir.TakeAsync([new(Ada, claimed.Epoch, Region)], default);
 
-        Assert.Equal((3, PlayerRows.IsHere + "\n"), (online.Code, online.Errors));
         Assert.Equal((1, 0, ""), (unsure.Code, deleted.Code, deleted.Errors));
         Assert.Equal([Ada], late.Stale);
         Assert.Equal([Ada], taken);
@@ -48,13 +45,12 @@ public sealed class PlayerCommandsTests(BackedUpWorld world) : IClassFixture<Bac
     }
 
     [Fact]
-    public async Task Who_was_with_a_server_that_lost_all_its_regions_can_be_deleted()
+    public async Task A_player_who_was_online_in_a_lost_cluster_can_be_deleted()
     {
         var database = await CreateAsync();
         await using var source = NpgsqlDataSource.Create(database);
         var dead = new PlayerTable(source, "game-server-0", Guid.NewGuid());
         await dead.ClaimAsync(new LoadPlayer(1, Ada, 1, Region, new Dictionary<RegionId, ulong> { [Region] = 1 }), default);
-        await new PlayerTable(source, "game-server-1", Guid.NewGuid()).LoadAsync(new LoadRegion(Region, 2), default);
 
         var deleted = await OpsAsync("player", "delete", "Ada", "--yes", "--database", database);
 

@@ -1,0 +1,35 @@
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+[Collection(SharedMesh.Name)]
+[Trait("Tier", "2")]
+public class EndedLoginTests(MeshApplication mesh)
+{
+    [Fact]
+    public async Task A_new_password_puts_a_thief_out_of_the_world()
+    {
+        const string name = "ended-login", password = "correct horse battery";
+        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        await gateway.CreateAccountAsync(name, password);
+        var owner = new PlayerLogin(gateway, name, password);
+        await owner.LogInAsync();
+        using var thief = new GameClient(PlayerLogin.FromRefreshToken(gateway, name, owner.RefreshToken!));
+        thief.Connect();
+        await UntilAsync(ClientState.Playing);
+
+        await owner.ChangePasswordAsync(password, "another password");
+
+        await UntilAsync(ClientState.Failed);
+        Assert.Equal(ProblemReason.WrongPassword, thief.Problem.Reason);
+
+        Task UntilAsync(ClientState state) => Wait.UntilAsync(
+            () =>
+            {
+                thief.Poll();
+                return thief.State == state;
+            },
+            $"the client is {state}");
+    }
+}
