@@ -35,7 +35,8 @@ internal sealed class BanStore(NpgsqlDataSource database)
         NpgsqlConnection connection, long[] players, CancellationToken token) =>
         (await connection.ReadRowsAsync(BansSql.Among, [players], ReadNotice, token)).ToDictionary();
 
-    private static (PlayerId, string) ReadNotice(NpgsqlDataReader row) =>
+    /// <summary>Reads a row of <see cref="BansSql.Among"/>.</summary>
+    public static (PlayerId, string) ReadNotice(NpgsqlDataReader row) =>
         (new PlayerId((ulong)row.GetInt64(0)), $"You are banned until {row.GetDateTime(1):yyyy-MM-dd HH:mm} UTC: {row.GetString(2)}");
 }
 

@@ -6,7 +6,7 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Gateway.Sessions;
 
 /// <summary>
-/// Asks the database whether logins still exist. Nothing is cached. One transaction runs at a time, for all who have asked during the
+/// Asks the database whether logins still exist. Nothing is cached. One read runs at a time, for all who have asked during the
 /// previous one, so no rate of requests takes more than one connection.
 /// </summary>
 internal sealed class LiveLogins(NpgsqlDataSource database)
@@ -43,11 +43,9 @@ internal sealed class LiveLogins(NpgsqlDataSource database)
 
         Guid[] logins = [.. asked.Select(one => one.Login)];
         long[] players = [.. asked.Select(one => (long)one.Player.Value)];
-        return await database.RunSerializableAsync(
-            async (connection, token) => new Answer(
-                [.. await connection.ReadRowsAsync(LoginsSql.LiveAmong, [logins], ReadLogin, token)],
-                await BanStore.AmongAsync(connection, players, token)),
-            CancellationToken.None);
+        return new Answer(
+            [.. await database.ReadRowsAsync(LoginsSql.LiveAmong, [logins], ReadLogin, CancellationToken.None)],
+            (await database.ReadRowsAsync(BansSql.Among, [players], BanStore.ReadNotice, CancellationToken.None)).ToDictionary());
     }
 
     private static (PlayerId, Guid) ReadLogin(NpgsqlDataReader row) => (new PlayerId((ulong)row.GetInt64(1)), row.GetGuid(0));

@@ -38,7 +38,7 @@ internal sealed class HeardLines(ServerWorld world)
     private readonly Dictionary<PlayerId, int> _linesBySpeaker = [];
     private int _bytesOwed;
 
-    private long Now => world.Date.ToUnixTimeMilliseconds();
+    private long Now => world.TimeOfDay.ToUnixTimeMilliseconds();
 
     /// <summary>The player's lines, each once, oldest first.</summary>
     public List<HeardLine> Of(PlayerId player) => _listeners.TryGetValue(player, out var listener) ? Recent(listener.Lines) : [];

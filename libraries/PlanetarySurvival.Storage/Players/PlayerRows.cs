@@ -86,10 +86,10 @@ public static class PlayerRows
         };
     }
 
-    // See PlayerGameState: the mailbox cursor and a teleport come first.
+    // See PlayerGameState: the mailbox cursor, a pending teleport and the last finished one come first.
     private static PlayerState WithExtension(PlayerState state, byte[] extension)
     {
-        var rest = extension[(extension[8] == 0 ? 9 : 33)..];
+        var rest = extension[(9 + (extension[8] % 128 == 0 ? 0 : 24) + (extension[8] < 128 ? 0 : 8))..];
         var bag = PlayerItem.ReadBag(rest);
         var components = rest[(2 + 6 * bag.Length)..];
         return state with { Inventory = [.. state.Inventory, .. bag], Components = components.Length == 0 ? null : components };

@@ -89,7 +89,9 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
         await using var s3 = new S3Server();
         var place = $"s3://bucket/daily?AWS_ENDPOINT={s3.Address}&AWS_REGION=us-east-1&AWS_ACCESS_KEY_ID=id&AWS_SECRET_ACCESS_KEY=secret";
         var bucket = BackupPlace.Parse(place);
-        await OpsAsync("backup", "--to", place);
+        await RunningTime.RecordAsync($"{(await cluster.Server.Value).ConnectionString};Database={_world}");
+        for (var backups = 0; backups < 3; backups++)
+            await OpsAsync("backup", "--to", place);
         foreach (var day in (int[])[1, 2])
             await bucket.WriteAsync($"2026/12/0{day}-020000.00/BACKUP_MANIFEST", _key, default);
 

@@ -30,7 +30,7 @@ public sealed class ReportsCommandTests(BackedUpWorld worlds) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task An_export_has_the_players_own_reports_and_a_deletion_removes_all_that_names_it()
+    public async Task An_export_has_the_players_own_reports_and_a_deletion_leaves_only_its_lines_in_reports_about_it()
     {
         await using var world = await CreateAsync();
 
@@ -38,12 +38,12 @@ public sealed class ReportsCommandTests(BackedUpWorld worlds) : IClassFixture<Ba
         await world.OpsAsync("player", "delete", "Cleo", "--yes");
 
         Assert.Equal("[red]reason 2", Assert.Single(export.GetProperty("reports").EnumerateArray()).GetProperty("reason").GetString());
-        Assert.Equal("1", await ListAsync(world));
-        Assert.Equal(1L, await world.ScalarAsync("SELECT count(*) FROM player_report_lines"));
+        Assert.Equal("3 2 1", await ListAsync(world));
+        Assert.Equal(4L, await world.ScalarAsync("SELECT count(*) FROM player_report_lines"));
     }
 
     [Fact]
-    public async Task A_restore_keeps_earlier_and_later_reports_once_and_counts_those_whose_player_it_lacks()
+    public async Task A_restore_keeps_earlier_and_later_reports_once()
     {
         var (database, place) = (await worlds.CreateAsync(), worlds.NewPlace());
         await using var world = await LitteredWorld.FillAsync(database);
@@ -57,9 +57,9 @@ public sealed class ReportsCommandTests(BackedUpWorld worlds) : IClassFixture<Ba
         var restored = await worlds.RestoreAsync(database, place);
 
         Assert.Equal((0, ""), (restored.Code, restored.Errors));
-        Assert.Contains("one of their players: 1.", restored.Output, StringComparison.Ordinal);
-        Assert.Equal("2 1", await ListAsync(world));
-        Assert.Equal(2, await BackedUpWorld.ScalarAsync<long>(database, "SELECT count(*) FROM player_report_lines"));
+        Assert.Contains("Kept the present reports (3).", restored.Output, StringComparison.Ordinal);
+        Assert.Equal("3 2 1", await ListAsync(world));
+        Assert.Equal(5, await BackedUpWorld.ScalarAsync<long>(database, "SELECT count(*) FROM player_report_lines"));
     }
 
     private static async Task<string> ListAsync(LitteredWorld world, params string[] search)
