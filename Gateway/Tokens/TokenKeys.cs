@@ -80,7 +80,7 @@ internal sealed partial class TokenKeys(
         if (last >= 0 && last < keys.Count - 1)
         {
             keys.RemoveRange(last + 1, keys.Count - last - 1);
-            await using var delete = new NpgsqlCommand("DELETE FROM token_keys WHERE made_at < $1", connection)
+            await using var delete = new NpgsqlCommand(TokenKeysSql.DeleteOlder, connection)
             {
                 Parameters = { new() { Value = keys[last].MadeAt } },
             };
@@ -93,7 +93,7 @@ internal sealed partial class TokenKeys(
     /// <summary>Without those that were sealed with keys that are gone.</summary>
     private async Task<List<TokenKey>> SelectAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
-        await using var select = new NpgsqlCommand("SELECT id, private_key, made_at FROM token_keys ORDER BY made_at DESC", connection);
+        await using var select = new NpgsqlCommand(TokenKeysSql.NewestFirst, connection);
         await using var reader = await select.ExecuteReaderAsync(cancellation);
         var keys = new List<TokenKey>();
         while (await reader.ReadAsync(cancellation))
@@ -110,7 +110,7 @@ internal sealed partial class TokenKeys(
         using var pair = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var id = Guid.NewGuid();
         var stored = seal.Seal(id, pair.ExportPkcs8PrivateKeyPem());
-        await using var insert = new NpgsqlCommand("INSERT INTO token_keys (id, private_key, made_at) VALUES ($1, $2, $3)", connection)
+        await using var insert = new NpgsqlCommand(TokenKeysSql.Insert, connection)
         {
             Parameters = { new() { Value = id }, new() { Value = stored }, new() { Value = now } },
         };

@@ -63,7 +63,7 @@ internal sealed class AccessRules(NpgsqlDataSource present, NpgsqlDataSource res
         if (!await HasAccountsAsync(database, cancellation))
             return;
 
-        foreach (var sql in (string[])[LoginsSql.DeleteAll, LoginsSql.DeleteSigningKeys])
+        foreach (var sql in (string[])[LoginsSql.DeleteAll, TokenKeysSql.DeleteAll])
         {
             await using var command = database.Command(sql);
             await command.ExecuteNonQueryAsync(cancellation);

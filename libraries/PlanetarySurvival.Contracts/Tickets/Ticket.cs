@@ -41,7 +41,7 @@ public readonly record struct Ticket(
     private const ushort LayoutVersion = 6;
 
     /// <summary>The login that obtained it, with which its connection ends. Empty if no gateway has issued it.</summary>
-    public Guid Login { get; init; }
+    internal Guid Login { get; init; }
 
     /// <summary>Writes the ticket and returns its length.</summary>
     public int Write(Span<byte> buffer)

@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Storage;
 
-/// <summary>The statements on <c>logins</c>, and the one that ends all access tokens.</summary>
+/// <summary>The statements on <c>logins</c>.</summary>
 public static class LoginsSql
 {
     public const string DeleteOfPlayer = "DELETE FROM logins WHERE player = $1";
@@ -8,7 +8,6 @@ public static class LoginsSql
     public const string Insert = "INSERT INTO logins (id, player, secret, expires_at) VALUES ($1, $2, $3, now() + INTERVAL '30 days')";
     public const string Delete = "DELETE FROM logins WHERE id = $1";
     public const string DeleteAll = "DELETE FROM logins WHERE true";
-    public const string DeleteSigningKeys = "DELETE FROM token_keys WHERE true";
     public const string LiveAmong = $"SELECT id, player FROM logins WHERE id = ANY($1) AND {IsLive}";
 
     public const string DeleteExpired = "DELETE FROM logins WHERE id IN (SELECT id FROM logins WHERE expires_at < $1 LIMIT 1000)";
