@@ -42,12 +42,15 @@ public sealed class HistoryCommandTests(BackedUpWorld worlds) : IClassFixture<Ba
     public async Task Before_the_game_servers_are_upgraded_it_says_so_and_players_are_still_exported_and_deleted()
     {
         await using var world = await CreateAsync();
-        await world.ScalarAsync("DROP TABLE structure_events, blocks, mutes, teleports");
-        await world.ScalarAsync("DELETE FROM schema_migration WHERE name IN ('structure-events', 'blocks-mutes-teleports')");
+        await world.ScalarAsync("DROP TABLE structure_events");
+        await world.ScalarAsync("DELETE FROM schema_migration WHERE name = 'structure-events'");
 
         Assert.Contains("Upgrade the game servers first", (await world.OpsAsync("history")).Errors, StringComparison.Ordinal);
         Assert.Equal("", (await world.OpsAsync("player", "export", "Ben")).Errors);
         Assert.Equal("", (await world.OpsAsync("player", "delete", "Ben", "--yes")).Errors);
+
+        await world.ScalarAsync("DELETE FROM schema_migration WHERE name = 'deletions'");
+        Assert.Contains("Start a gateway", (await world.OpsAsync("player", "delete", "Ada", "--yes")).Errors, StringComparison.Ordinal);
     }
 
     private async Task<LitteredWorld> CreateAsync()
