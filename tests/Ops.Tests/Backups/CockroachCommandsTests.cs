@@ -89,7 +89,9 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
         await using var s3 = new S3Server();
         var place = $"s3://bucket/daily?AWS_ENDPOINT={s3.Address}&AWS_REGION=us-east-1&AWS_ACCESS_KEY_ID=id&AWS_SECRET_ACCESS_KEY=secret";
         var bucket = BackupPlace.Parse(place);
-        await OpsAsync("backup", "--to", place);
+        await RunningTime.RecordAsync($"{(await cluster.Server.Value).ConnectionString};Database={_world}");
+        for (var backups = 0; backups < 3; backups++)
+            await OpsAsync("backup", "--to", place);
         foreach (var day in (int[])[1, 2])
             await bucket.WriteAsync($"2026/12/0{day}-020000.00/BACKUP_MANIFEST", _key, default);
 
@@ -129,7 +131,7 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
 
     [Fact]
     [Trait("Run", "Soak")]
-    public async Task The_real_schema_is_verified_and_restored_with_raised_fences()
+    public async Task The_real_schema_is_verified_and_restored_with_raised_fences_and_the_present_accounts()
     {
         await MigrateAsync(_world);
         await OpsAsync("backup", "--to", Place);
@@ -140,8 +142,20 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
         };
 
         var verified = await OpsAsync("verify", "--from", Place);
+        var fill = _fillRestored;
+        _fillRestored = async restored =>
+        {
+            await fill(restored);
+            await ExecuteAsync(restored, Decisions.Before);
+        };
+        await ExecuteAsync(_world, Decisions.Before);
+        await using var present =
+            NpgsqlDataSource.Create($"{(await cluster.Server.Value).ConnectionString};Database={_world};Pooling=false");
+        await Decisions.MakeAsync(present);
+        var decided = await Decisions.ReadAsync(present);
         var restored = await OpsAsync("restore", "--from", Place, "--same-world");
 
+        Assert.Equal(decided, await Decisions.ReadAsync(present));
         Assert.Equal((0, "", 0, ""), (verified.Code, verified.Errors, restored.Code, restored.Errors));
         Assert.Equal(16L, await ExecuteAsync(_world, Fences.GenerationSql));
 
