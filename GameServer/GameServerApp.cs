@@ -23,8 +23,6 @@ internal static class GameServerApp
         builder.AddEndpoints();
         builder.AddTelemetry();
         builder.AddStorage(game);
-        builder.Services.AddOptions<DatabaseOptions>().BindConfiguration(DatabaseOptions.Section).ValidateOnStart();
-        builder.Services.AddSingleton<PlanetarySurvival.Storage.IWorldCheck, StandbyCheck>();
         builder.AddJournal();
         builder.AddConnections();
         builder.AddSimulation();

@@ -22,6 +22,8 @@ internal static partial class StorageSetup
         builder.AddSharedCache();
         builder.AddMigrations(typeof(StorageSetup).Assembly);
         builder.Services.AddOptions<GameOptions>().BindConfiguration(GameOptions.Section).ValidateOnStart();
+        builder.Services.AddOptions<DatabaseOptions>().BindConfiguration(DatabaseOptions.Section).ValidateOnStart();
+        builder.Services.AddSingleton<IWorldCheck, StandbyCheck>();
         builder.Services.AddSingleton(new HostedGame(game));
         builder.Services.AddSingleton(services => NewWorldCheck(services, services.GetRequiredService<ServerIdentity>()));
         builder.Services.AddSingleton<IWorldCheck>(services => services.GetRequiredService<WorldCheck>());

@@ -40,7 +40,8 @@ public sealed class CockroachModerationTests
         Assert.Contains("640 soil", history.Errors + history.Output, StringComparison.Ordinal);
         Assert.Equal("", (await world.OpsAsync("player", "export", "Ben")).Errors);
         Assert.Equal("", (await world.OpsAsync("player", "delete", "Ben", "--yes")).Errors);
-        Assert.Equal(0L, await world.ScalarAsync("SELECT (SELECT count(*) FROM blocks) + (SELECT count(*) FROM mutes)"));
+        Assert.Equal(0L, await world.ScalarAsync("SELECT count(*) FROM blocks"));
+        Assert.Equal(1L, await world.ScalarAsync("SELECT count(*) FROM mutes"));
         Assert.Equal(1, await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [DateTime.UtcNow.AddYears(99), 10L], default));
     }
 

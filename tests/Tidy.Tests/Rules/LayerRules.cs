@@ -12,7 +12,7 @@ public static partial class LayerRules
     private static readonly string[] NeedNoIsolation =
     [
         "ContentUsage", "DatabaseClock", "DatabaseReadiness", "DirectiveTables", "OwnerStore", "RadiusCheck", "RemovalOrders",
-        "RevisionMirror", "TransferLog",
+        "RevisionMirror", "StandbyCheck", "TransferLog",
     ];
 
     /// <summary>

@@ -4274,7 +4274,6 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - restore
-                - --same-world
                 - --key-file=/key/backup-key
                 - "--from=s3://YOUR-BUCKET/planet/daily?AUTH=implicit"
               env:

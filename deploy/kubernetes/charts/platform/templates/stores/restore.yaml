@@ -1,6 +1,6 @@
 {{- /* The template of the jobs that deploy/restore creates; the annotations are for that script. It never runs by itself: there is no 31 February. */}}
 {{- with .Values.backups.places }}
-{{- $ops := include "platform.ops" (list $ "restore --same-world --from" (list (first .)) "daily") }}
+{{- $ops := include "platform.ops" (list $ "restore --from" (list (first .)) "daily") }}
 {{ include "platform.object" (list $ "ops" "batch/v1/CronJob" "restore") }}
   annotations:
     planetary-survival/places: {{ join " " . | quote }}
