@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Npgsql;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Connections;
@@ -13,7 +14,7 @@ namespace PlanetarySurvival.GameServer.Tests.Connections;
 public sealed class LoginWatchTests(WorldDatabase world) : IClassFixture<WorldDatabase>
 {
     [Fact]
-    public async Task An_ended_login_loses_its_connection_and_its_ticket_displaces_nobody()
+    public async Task An_ended_login_loses_its_connection_and_its_ticket_and_other_logins_go_on()
     {
         await using var server = await StartAsync(ticks: true);
         var (owners, others) = (await LogInAsync(), await LogInAsync());
@@ -27,6 +28,35 @@ public sealed class LoginWatchTests(WorldDatabase world) : IClassFixture<WorldDa
         await Wait.UntilAsync(() => other.Denied is not null, "the connection ends");
 
         Assert.Equal((DenyReason.TicketExpired, DenyReason.TicketExpired, null), (thief.Denied, other.Denied, owner.Denied));
+    }
+
+    [Fact]
+    public async Task The_ticket_of_an_ended_login_never_reaches_the_simulation_and_so_displaces_nobody()
+    {
+        await using var server = await StartAsync(ticks: false);
+        var (connections, simulation) = (server.Get<ClientConnections>(), server.Get<Simulation.Simulation>());
+        using var owner = Connect(server, await LogInAsync());
+        await Wait.UntilAsync(() => Accepted(server) == 1 && connections.Waiting == 1, "the owner is checked");
+        connections.DrainInto(simulation);
+
+        // A tick passes while the check waits.
+        await using var blocker = new NpgsqlConnection($"{world.ConnectionString};Application Name=PostgreSQL only");
+        await blocker.OpenAsync();
+        await RunAsync("BEGIN; LOCK TABLE logins");
+        using var thief = Connect(server, Guid.NewGuid(), session: 2);
+        await Wait.UntilAsync(() => connections.Waiting == 1, "the thief connects");
+        connections.DrainInto(simulation);
+        await RunAsync("COMMIT");
+        await Wait.UntilAsync(() => connections.All.Any(one => one.LoginState == LoginState.Ended), "the thief is checked");
+        connections.DrainInto(simulation);
+
+        Assert.Empty(simulation.Output.Requests.OfType<DisconnectClient>());
+
+        async Task RunAsync(string sql)
+        {
+            await using var command = new NpgsqlCommand(sql, blocker);
+            await command.ExecuteNonQueryAsync();
+        }
     }
 
     [Fact]
