@@ -103,7 +103,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     public RegionView? DueTarget(Player player)
     {
         if (player.Teleport is not { } teleport || world.Map.RegionAt(teleport.Place) is not { Open: true, Owner: { } owner } target ||
-            target.Region == player.Region.Id || !world.IsLinked(owner) || WaitsForGame(player))
+            target.Region == player.Region.Id || !world.IsLinked(owner))
             return null;
 
         if (player.TeleportAtTick is null && player.Client is { } client)
@@ -124,6 +124,14 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     // An operator's order replaces a teleport of the game, but does not keep its player waiting beyond the deadline.
     private void Follow(Player player, in TeleportOrder order)
     {
+        // Every server that knew of its end has crashed before the database heard of it.
+        if (player.Game.LastOrder == order.Id)
+        {
+            if (player.IsVisible)
+                Finish(player.Id, order.Id);
+            return;
+        }
+
         if ((player.Teleport ?? player.Landing) is { IsFallback: true } || (order.IsByPlayer && !MayReturn(player, order.Id)))
             return;
 
@@ -138,7 +146,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
             return false;
         if (!game.Handles(PlayerEvent.ReturnsToSpawn))
             return true;
-        if (player is not { Client.Welcomed: true, Transfer: null, Region.IsAuthoritative: true } || AwaitsHello(player))
+        if (player is not { Client.Welcomed: true, Transfer: null, Region.IsAuthoritative: true })
             return false;
 
         var refusal = game.Raise(player, new Trigger { Event = PlayerEvent.ReturnsToSpawn });
@@ -150,12 +158,6 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
         return false;
     }
 
-    // The game is to hear of the teleport. Waiting before it begins lets a client without the game play on meanwhile.
-    private bool WaitsForGame(Player player) => player.Landing is null && game.Handles(PlayerEvent.Teleported) && AwaitsHello(player);
-
-    private bool AwaitsHello(Player player) =>
-        player is { PlaysGame: false, Client: { } client } && world.Tick - client.SinceTick < Client.HelloTicksMax;
-
     private static void Begin(Player player, Teleport teleport)
     {
         player.Teleport = teleport;
@@ -164,7 +166,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
 
     private void Step(Player player)
     {
-        if (world.HeldPlayers.Contains(player.Id) || WaitsForGame(player))
+        if (world.HeldPlayers.Contains(player.Id))
             return;
 
         var region = player.Region;
@@ -216,6 +218,8 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
         player.TeleportTicks = 0;
         player.Unsaved = true;
         player.Game.Destination = null;
+        if (teleport.Id != 0)
+            player.Game.LastOrder = teleport.Id;
         game.Raise(player, new Trigger { Event = PlayerEvent.Teleported, Arrival = new Arrival(teleport.Cause, isAtDestination) });
         _landed.Add((player, teleport.Id, player.LogState()));
     }
