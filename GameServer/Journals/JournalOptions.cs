@@ -8,7 +8,7 @@ internal sealed class JournalOptions
     /// <summary>The configuration section.</summary>
     public const string Section = "Journal";
 
-    /// <summary>A folder of this server alone, on a disk that outlives the process. Without one, the database makes writes durable.</summary>
+    /// <summary>A folder of this server alone, on a disk that outlives the process. Without one there is no journal.</summary>
     public string? Folder { get; init; }
 
     /// <summary>A file that has grown to so many bytes is followed by the next, which begins with a copy of every region: 64 MB.</summary>

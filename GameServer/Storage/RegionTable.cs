@@ -20,8 +20,8 @@ internal static class RegionTable
         var region = (long)save.Region.Around(0).Packed;
         if (save.IsRewrite || save.Chunks.Count + save.Entities.Count > 0)
         {
-            batch.BatchCommands.Add(
-                Commands.ForBatch("INSERT INTO regions_made (region) VALUES ($1) ON CONFLICT (region) DO NOTHING", (long)save.Region.Packed));
+            batch.BatchCommands.Add(Commands.ForBatch(
+                "INSERT INTO regions_made (region) VALUES ($1) ON CONFLICT (region) DO NOTHING", (long)save.Region.Packed));
         }
 
         foreach (var chunk in save.Chunks)

@@ -16,6 +16,9 @@ internal sealed partial class Upkeep(
     /// <summary>A key that was not used for so long has been replaced or forgotten.</summary>
     private static readonly TimeSpan InUseFor = TimeSpan.FromDays(35);
 
+    /// <summary>A wrong clock makes logins and sanctions look ended. Its correction restores those whose rows remain.</summary>
+    private static readonly TimeSpan EndedKeptFor = TimeSpan.FromDays(7);
+
     private readonly HashSet<(string Key, int DaysLeft)> _warned = [];
     private volatile Measurement<double>[] _secondsLeft = [];
 
@@ -32,12 +35,12 @@ internal sealed partial class Upkeep(
                 Log.KeyExpires(logger, key.Id, key.Name, key.ExpiresAt);
         }
 
-        await DeleteAsync(LoginsSql.DeleteExpired, TimeSpan.Zero);
+        await DeleteAsync(LoginsSql.DeleteExpired, EndedKeptFor);
         if (retention.Value.AuditLogDays is { } days)
             await DeleteAsync(AuditSql.DeleteOlder, TimeSpan.FromDays(days));
         await DeleteAsync(UsedProofs.DeleteOlder, UsedProofs.KeptFor);
         foreach (var ended in (string[])[BansSql.DeleteOfDeleted, MutesSql.DeleteOfDeleted, SanctionKeys.DeleteEnded])
-            await DeleteAsync(ended, TimeSpan.Zero);
+            await DeleteAsync(ended, EndedKeptFor);
         await PlayerDeletion.RepeatAsync(database, cancellation);
         await AuditNames.ReplaceAsync(database, cancellation);
 

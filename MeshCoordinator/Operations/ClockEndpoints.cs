@@ -8,7 +8,8 @@ internal static class ClockEndpoints
 {
     public static void MapClock(this IEndpointRouteBuilder mesh)
     {
-        mesh.MapGet("/clock", (LeaderDesk desk) => Answer(desk, confirms: false)).WithSummary("Compare the world's time with the machines'");
+        mesh.MapGet("/clock", (LeaderDesk desk) => Answer(desk, confirms: false))
+            .WithSummary("Compare the world's time with the machines'");
         mesh.MapPut("/clock/confirmation", (LeaderDesk desk) => Answer(desk, confirms: true))
             .WithSummary("Set the world's time to the machines' time of day")
             .WithDescription("Timers that are due by then fire. Lifetimes and retentions do not change. The reply has the times before.");

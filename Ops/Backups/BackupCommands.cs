@@ -55,7 +55,7 @@ internal static class BackupCommands
                 .MakeAsync(parsed.GetRequiredValue(to), parsed.GetValue(keepDays), parsed.GetValue(incremental), cancellation));
 
         yield return Running(
-            new Command("backups", "Lists the backups in a location, oldest first. CockroachDB's backups need the database.")
+            new Command("backups", "Lists a location's backups, inconsistent and old ones first. CockroachDB's need the database.")
             {
                 From, Showing.Json, Database.Option,
             },
@@ -65,7 +65,8 @@ internal static class BackupCommands
 
         var sameWorld = new Option<bool>("--same-world")
         {
-            Description = "Refuses to default to the newest backup if the location also holds backups from before that backup's world was created.",
+            Description = "With false, defaults to the newest backup even if the location also holds those of an earlier world.",
+            DefaultValueFactory = _ => true,
         };
         yield return Running(
             new Command("restore", "Takes the world, but not the accounts, back to a backup. Keeps the old database. Stop the mesh first.")
@@ -117,13 +118,16 @@ internal static class BackupCommands
 
         Command Running(Command command, Func<ParseResult, CancellationToken, Task> act) => command.Running(errors, act);
 
-        RestoreRun Restore(ParseResult parsed) => new(
-            Database.Of(parsed), parsed.GetRequiredValue(From), parsed.GetValue(Name)?.Trim(), ReadKey(parsed), time.GetUtcNow(),
-            new AccountKeyCheck(
-                AccountKeys.Find(parsed), parsed.GetValue(LostKeys) ?? Environment.GetEnvironmentVariable(LostKeysVariable)))
+        RestoreRun Restore(ParseResult parsed)
         {
-            TakesOldAccounts = parsed.GetValue(OldAccounts),
-        };
+            var (place, name) = ConsistentCut.Locate(parsed.GetRequiredValue(From), parsed.GetValue(Name)?.Trim());
+            var keys = new AccountKeyCheck(
+                AccountKeys.Find(parsed), parsed.GetValue(LostKeys) ?? Environment.GetEnvironmentVariable(LostKeysVariable));
+            return new(Database.Of(parsed), place, name, ReadKey(parsed), time.GetUtcNow(), keys)
+            {
+                TakesOldAccounts = parsed.GetValue(OldAccounts),
+            };
+        }
 
         Task NoteAsync(ParseResult parsed, string did, string detail, CancellationToken cancellation) =>
             Audit.TryNoteAsync(Database.Of(parsed), did, detail, errors, cancellation);
@@ -146,7 +150,8 @@ internal static class BackupCommands
             errors.Say($"Warning: only PostgreSQL backups are listed. {problem.Message}");
         }
 
-        return await (cockroach is null ? BackupPlace.Parse(place).ListAsync(cancellation) : CockroachBackup.ListAsync(cockroach, place, cancellation));
+        var marked = await ConsistentCut.ListMarkedAsync(cockroach, place, cancellation);
+        return [.. marked, .. await BackupPlace.ListAsync(cockroach, place, cancellation)];
     }
 
     private static string ReadKey(ParseResult parsed) => File.ReadAllText(parsed.GetRequiredValue(Key)).Trim() is { Length: >= KeyLengthMin } key

@@ -31,6 +31,13 @@ internal abstract partial class BackupPlace
     public async Task<IReadOnlyList<string>> ListAsync(CancellationToken cancellation) =>
         [.. (await ListFilesAsync(cancellation)).Where(name => TimeOf(name) is not null).Order(StringComparer.Ordinal)];
 
+    /// <summary>The same for a location of either database.</summary>
+    /// <param name="cockroach">The database if it is CockroachDB, which lists its own backups.</param>
+    /// <param name="place">The location.</param>
+    /// <param name="cancellation">Gives up.</param>
+    public static Task<IReadOnlyList<string>> ListAsync(Database? cockroach, string place, CancellationToken cancellation) =>
+        cockroach is null ? Parse(place).ListAsync(cancellation) : CockroachBackup.ListAsync(cockroach, place, cancellation);
+
     /// <summary>A cut-off that spares the newest backups. Those that a wrong clock has dated after now do not count among them.</summary>
     public static DateTimeOffset SparingNewest(DateTimeOffset before, IEnumerable<DateTimeOffset?> backups, DateTimeOffset now) =>
         backups.OfType<DateTimeOffset>().Where(time => time <= now).OrderDescending().Take(NewestKept).Append(before).Min();

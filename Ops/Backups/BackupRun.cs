@@ -23,8 +23,12 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
             await ForEachAsync(PlacesFor(places, behind), async place =>
             {
                 await new CockroachBackup(world, place, passphrase).MakeAsync(moment, incremental, say, cancellation);
-                if (cutoff is { } before)
-                    await DeleteOldAsync(place, keepDays!.Value, before, moment, cancellation);
+                if (cutoff is not { } before)
+                    return;
+
+                await DeleteOldAsync(place, keepDays!.Value, before, moment, cancellation);
+                if (behind.Count == 0 && await ConsistentCut.ListMarkedAsync(world, place, cancellation) is not [])
+                    await DeleteOldAsync(ConsistentCut.MarkedPlaceOf(place), keepDays.Value, before, DateTimeOffset.MinValue, cancellation);
             });
             return;
         }
@@ -42,6 +46,15 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
             if (cutoff is { } before && await place.DeleteOldAsync(before, now, cancellation) is > 0 and var deleted)
                 await noteDeletion($"{deleted} older than {keepDays} days, in {place}");
         });
+
+        // Marked backups are pruned after consistent ones too, and none of them is then the newest.
+        foreach (var place in lagging.Count == 0 && cutoff is not null ? places : [])
+        {
+            var marked = BackupPlace.Parse(ConsistentCut.MarkedPlaceOf(place));
+            if (await ConsistentCut.ListMarkedAsync(cockroach: null, place, cancellation) is not [] &&
+                await marked.DeleteOldAsync(cutoff!.Value, now: DateTimeOffset.MinValue, cancellation) is > 0 and var deleted)
+                await noteDeletion($"{deleted} older than {keepDays} days, in {marked}");
+        }
     }
 
     private string[] PlacesFor(string[] places, IReadOnlyList<RegionId> lagging)

@@ -20,6 +20,24 @@ internal static class ConsistentCut
             ? $"{path.TrimEnd('/')}/{Marked}?{query}"
             : $"{place.TrimEnd().TrimEnd('/')}/{Marked}";
 
+    /// <summary>The folder and the name within it of a backup that an operator has named.</summary>
+    public static (string Place, string? Name) Locate(string place, string? name) =>
+        name?.Split('/', 2) is [Marked, var within] ? (MarkedPlaceOf(place), within) : (place, name);
+
+    /// <summary>The names of a location's marked backups, the oldest first.</summary>
+    public static async Task<string[]> ListMarkedAsync(Database? cockroach, string place, CancellationToken cancellation)
+    {
+        try
+        {
+            return [.. (await BackupPlace.ListAsync(cockroach, MarkedPlaceOf(place), cancellation)).Select(name => $"{Marked}/{name}")];
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // The first marked backup creates the folder.
+            return [];
+        }
+    }
+
     /// <summary>The regions whose entries others have saved without, as the connection's open transaction sees them.</summary>
     public static async Task<IReadOnlyList<RegionId>> FindLaggingAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

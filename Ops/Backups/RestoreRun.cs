@@ -13,6 +13,8 @@ namespace PlanetarySurvival.Ops.Backups;
 /// <param name="keys">Checks the account keys.</param>
 internal sealed class RestoreRun(Database world, string place, string? name, string passphrase, DateTimeOffset now, AccountKeyCheck keys)
 {
+    private static readonly TimeSpan ClockErrorMax = TimeSpan.FromMinutes(10);
+
     private readonly List<string> _notices = [];
     private readonly string _now = now.UtcDateTime.ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture);
 
@@ -31,12 +33,15 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     public async Task<DateTimeOffset> RestoreAsync(bool sameWorld, CancellationToken cancellation)
     {
         await OpenSessions.RefuseAsync(world, cancellation);
+        var cockroach = await CockroachBackup.IsForAsync(world.Server, cancellation) ? world : null;
+        if (name is null)
+            await CheckChoiceAsync(cockroach, cancellation);
         var isThere = await IsThereAsync(cancellation);
         var generation = isThere ? (long?)await TryReadAsync(world, Fences.GenerationSql, cancellation) ?? 0 : 0;
         return await FillAsync(
             async (restored, made) =>
             {
-                if (await FindEarlierWorldAsync(restored, cancellation) is { } warning)
+                if (await FindEarlierWorldAsync(cockroach, restored, cancellation) is { } warning)
                     _notices.Add(sameWorld ? throw new CommandException(ExitCode.Refused, $"{warning} Nothing was changed. Name a backup.") : warning);
                 var kept = await AccessRules.KeepAsync(isThere ? world : null, restored, made, TakesOldAccounts, cancellation);
                 await CheckKeysAsync(restored, cancellation);
@@ -47,15 +52,29 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
             cancellation);
     }
 
+    private async Task CheckChoiceAsync(Database? cockroach, CancellationToken cancellation)
+    {
+        // CockroachDB knows which backup it has written last.
+        if (cockroach is null && (await BackupPlace.Parse(place).ListAsync(cancellation)).LastOrDefault(IsInFuture) is { } misdated)
+        {
+            throw new CommandException(
+                ExitCode.Refused,
+                $"The backup {misdated} is dated in the future, so the newest one is not known. Nothing was changed. Name a backup.");
+        }
+
+        if (await ConsistentCut.ListMarkedAsync(cockroach, place, cancellation) is [.., var marked])
+            _notices.Add($"Passed over the marked backups, of which {marked} is the last. They may double or lack items.");
+    }
+
+    private bool IsInFuture(string backup) => BackupPlace.TimeOf(backup) > now + ClockErrorMax;
+
     /// <summary>Services that start on an empty database create a new world, whose backups then become the newest. Returns a warning in that case.</summary>
-    private async Task<string?> FindEarlierWorldAsync(Database restored, CancellationToken cancellation)
+    private async Task<string?> FindEarlierWorldAsync(Database? cockroach, Database restored, CancellationToken cancellation)
     {
         if (name is not null || await TryReadAsync(restored, WorldSettingsSql.CreatedAt, cancellation) is not DateTime created)
             return null;
 
-        var names = await CockroachBackup.IsForAsync(world.Server, cancellation)
-            ? await CockroachBackup.ListAsync(world, place, cancellation)
-            : await BackupPlace.Parse(place).ListAsync(cancellation);
+        var names = await BackupPlace.ListAsync(cockroach, place, cancellation);
 
         // Names are rounded down to whole seconds.
         return names.SkipLast(1).LastOrDefault(one => (BackupPlace.TimeOf(one) ?? CockroachBackup.TimeOf(one)) < created.AddSeconds(-1)) is { } earlier
@@ -142,7 +161,7 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     {
         var shelf = BackupPlace.Parse(place);
         var names = await shelf.ListAsync(cancellation);
-        var chosen = name ?? names.LastOrDefault();
+        var chosen = name ?? names.LastOrDefault(one => !IsInFuture(one));
         if (chosen is null || !names.Contains(chosen))
             throw new CommandException(ExitCode.Refused, $"No backup{(name is null ? "" : $" named {name}")} was found in {shelf}.");
 

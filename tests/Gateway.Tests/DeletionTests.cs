@@ -139,7 +139,7 @@ public sealed class DeletionTests(GatewayFixture fixture) : IClassFixture<Gatewa
         Assert.False(await _client.CreateAccountAsync(muted.Name, Password));
         Assert.Contains((await SignInAsync(_user, muted.Name)).Name, await ListedAsync("mutes"));
 
-        await fixture.ExecuteAsync($"UPDATE mutes SET until = now() - INTERVAL '1 hour' WHERE player = {id}");
+        await fixture.ExecuteAsync($"UPDATE mutes SET until = now() - INTERVAL '8 days' WHERE player = {id}");
         await UpkeepAsync();
         Assert.Equal(!unlinks, await _client.CreateAccountAsync(muted.Name, Password));
         Assert.Equal(unlinks, (await TablesWithAsync($"{id}")).Any(table => table is "mutes" or "sanction_keys"));

@@ -173,12 +173,16 @@ public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFi
     public async Task Logins_end_after_a_month_and_with_the_account_and_nothing_is_left_of_them()
     {
         var (name, _) = await CreateAsync();
-        var (old, first) = (await LogInAsync(name), await LogInAsync(name));
-        await ExecuteAsync("expires_at = expires_at - INTERVAL '30 days'", old);
+        var (old, recent, first) = (await LogInAsync(name), await LogInAsync(name), await LogInAsync(name));
+        await ExecuteAsync("expires_at = expires_at - INTERVAL '38 days'", old);
+        await ExecuteAsync("expires_at = expires_at - INTERVAL '30 days'", recent);
 
-        Assert.Equal(Over, await RefreshAsync(old));
+        Assert.Equal(Over, await RefreshAsync(recent));
         await using (await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database))
             await Wait.UntilAsync(async () => await SelectAsync("id", old) is null, "a starting gateway deletes expired logins");
+
+        // A wrong clock may have ended that one.
+        Assert.NotNull(await SelectAsync("id", recent));
 
         using var session = await fixture.Gateway.PostAsync("/v1/sessions", new { name, password = GatewayUnderTest.Password });
         var token = (await session.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("token").GetString();

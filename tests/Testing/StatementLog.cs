@@ -15,7 +15,7 @@ public static partial class StatementLog
     /// <summary>What Npgsql asks for by itself. It knows CockroachDB, whose documentation names it as fully supported.</summary>
     private const string DriversQuestion = "SELECT version();";
 
-    /// <summary>The statements of <c>DurableCommit</c> and <c>StandbyCheck</c>, which ask first whether the server is CockroachDB.</summary>
+    /// <summary>The statements of <c>DurableCommit</c> and <c>StandbyCheck</c>, which CockroachDB is not sent.</summary>
     private const string AboutStandbys = "current_setting('synchronous_standby_names')";
 
     /// <summary>Fails the test if a statement does not fit, with the reason.</summary>
@@ -34,7 +34,8 @@ public static partial class StatementLog
         foreach (var match in Messages(path).Select(message => Sent().Match(message)).Where(match => match.Success))
         {
             var statement = match.Groups["statement"].Value;
-            if (OnlyForPostgres.Contains(match.Groups["program"].Value) || statement.StartsWith(DriversQuestion, StringComparison.Ordinal) ||
+            if (OnlyForPostgres.Contains(match.Groups["program"].Value) ||
+                statement.StartsWith(DriversQuestion, StringComparison.Ordinal) ||
                 statement.Contains(AboutStandbys, StringComparison.Ordinal))
                 continue;
 

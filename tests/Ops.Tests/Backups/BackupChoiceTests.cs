@@ -15,7 +15,8 @@ public sealed class BackupChoiceTests(BackedUpWorld world) : IClassFixture<Backe
         var (database, place) = (await world.CreateAsync(), world.NewPlace());
         var old = Enumerable.Range(366, 4).Select(days => Path.Combine(place, BackupPlace.NameOf(DateTimeOffset.UtcNow.AddDays(-days))))
             .ToArray();
-        Array.ForEach(old, file => File.WriteAllText(file, "a backup"));
+        var marked = Path.Combine(Directory.CreateDirectory(ConsistentCut.MarkedPlaceOf(place)).FullName, Path.GetFileName(old[0]));
+        Array.ForEach([.. old, marked], file => File.WriteAllText(file, "a backup"));
         await RunningTime.RecordAsync(database, stoppedDays: 365);
 
         await world.OpsAsync("backup", "--database", database, "--to", place, "--keep-days", "30");
@@ -24,7 +25,7 @@ public sealed class BackupChoiceTests(BackedUpWorld world) : IClassFixture<Backe
         await RunningTime.RecordAsync(database);
         await world.OpsAsync("backup", "--database", database, "--to", place, "--keep-days", "30");
         Assert.Equal(BackupPlace.NewestKept, Directory.GetFiles(place).Length);
-        Assert.True(File.Exists(old[0]));
+        Assert.Equal((true, false), (File.Exists(old[0]), File.Exists(marked)));
     }
 
     [Theory]
@@ -43,6 +44,40 @@ public sealed class BackupChoiceTests(BackedUpWorld world) : IClassFixture<Backe
         Assert.Equal((0, isMarked), (backup.Code, backup.Output.Contains($"{Neighbour}", StringComparison.Ordinal)));
         Assert.Single(Directory.GetFiles(isMarked ? Path.Combine(place, ConsistentCut.Marked) : place));
         Assert.Single(Directory.GetFiles(place, "*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task Only_its_name_selects_a_marked_backup()
+    {
+        var (database, place) = (await world.CreateAsync(), world.NewPlace());
+        await world.OpsAsync("backup", "--database", database, "--to", place);
+        await OpenGapAsync(database);
+        await world.OpsAsync("backup", "--database", database, "--to", place);
+        var marked = (await world.OpsAsync("backups", "--from", place)).Output.Split('\n')[0];
+
+        var byDefault = await world.RestoreAsync(database, place);
+        Assert.Equal((0, 0L), (byDefault.Code, await CountGapsAsync()));
+        Assert.Contains(marked, byDefault.Output);
+
+        Assert.StartsWith($"{ConsistentCut.Marked}/", marked);
+        Assert.Equal((0, 1L), ((await world.RestoreAsync(database, place, marked)).Code, await CountGapsAsync()));
+
+        Task<long> CountGapsAsync() => BackedUpWorld.ScalarAsync<long>(database, "SELECT count(*) FROM checkpoint_gaps");
+    }
+
+    [Fact]
+    public async Task A_backup_that_a_wrong_clock_has_dated_does_not_stay_the_newest()
+    {
+        var (database, place) = (await world.CreateAsync(), world.NewPlace());
+        var misdated = BackupPlace.NameOf(DateTimeOffset.UtcNow.AddYears(1));
+        await File.WriteAllTextAsync(Path.Combine(place, misdated), "an older backup");
+        await world.OpsAsync("backup", "--database", database, "--to", place);
+
+        var verified = await world.OpsAsync("verify", "--database", database, "--from", place);
+        var restored = await world.RestoreAsync(database, place);
+
+        Assert.Equal((0, 3), (verified.Code, restored.Code));
+        Assert.Contains($"{misdated} is dated in the future", restored.Errors);
     }
 
     private static Task OpenGapAsync(string database) => BackedUpWorld.ExecuteAsync(database, $"""

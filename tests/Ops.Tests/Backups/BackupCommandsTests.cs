@@ -130,8 +130,8 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         await BackedUpWorld.ExecuteAsync(database, "DELETE FROM players");
         await world.OpsAsync("backup", "--database", database, "--to", place);
 
-        var refused = await world.RestoreAsync(database, place, "--same-world");
-        var warned = await world.RestoreAsync(database, place);
+        var refused = await world.RestoreAsync(database, place);
+        var warned = await world.RestoreAsync(database, place, "--same-world", "false");
         var named = await world.RestoreAsync(database, place, "--same-world", Earlier);
 
         Assert.Equal((3, 0, 0), (refused.Code, warned.Code, named.Code));

@@ -170,7 +170,7 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
     private async Task<string> StubAsync(string sql)
     {
         if (sql.StartsWith("SHOW BACKUPS IN", StringComparison.Ordinal))
-            return $"SELECT unnest(ARRAY[{string.Join(',', _backups)}]::TEXT[])";
+            return $"SELECT unnest(ARRAY[{string.Join(',', sql.Contains(ConsistentCut.Marked) ? [] : _backups.ToArray())}]::TEXT[])";
         if (sql.Contains("[SHOW BACKUP FROM", StringComparison.Ordinal))
             return $"SELECT '{_endTime:O}'::TIMESTAMPTZ";
         if (sql.Contains(" INTO LATEST IN ", StringComparison.Ordinal))

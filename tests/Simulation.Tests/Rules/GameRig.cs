@@ -140,7 +140,7 @@ internal sealed class GameRig
         var writer = new WireWriter(bytes);
         entity.Write(ref writer);
         var cell = RegionId.At(entity.Body.Place, RegionId.LevelMax);
-        return new EntitySave(entity.Body.Id.Value, bytes[..writer.Length], cell) { DroppedBy = entity.DroppedBy, WakeTime = entity.WakeTime };
+        return new(entity.Body.Id.Value, bytes[..writer.Length], cell) { DroppedBy = entity.DroppedBy, WakeTime = entity.WakeTime };
     }
 
     /// <summary>Logs a player in, and runs until it has landed.</summary>

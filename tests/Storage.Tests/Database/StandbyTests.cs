@@ -1,5 +1,4 @@
 using Npgsql;
-using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Storage.Tests.Database;
 

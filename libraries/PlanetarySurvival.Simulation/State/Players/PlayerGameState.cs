@@ -85,7 +85,7 @@ internal sealed class PlayerGameState
         var components = reader.Bytes(reader.Remaining);
         return reader.Failed || kind > 2 || components.Length > ComponentBlock.PlayerBytesMax || !ComponentBlock.IsValid(components)
             ? null
-            : new PlayerGameState { MailNumber = mail, Destination = destination, LastOrder = lastOrder, Bag = bag, Components = components };
+            : new() { MailNumber = mail, Destination = destination, LastOrder = lastOrder, Bag = bag, Components = components };
     }
 
     /// <exception cref="InvalidDataException">The extension is malformed.</exception>
