@@ -133,7 +133,9 @@ public sealed class IssuerRulesTests(GatewayFixture fixture) : IClassFixture<Gat
             Audience = client,
             Claims = new Dictionary<string, object>
             {
-                ["sub"] = "ada", ["jti"] = $"{Guid.NewGuid()}", [claim?.Name ?? "name"] = claim?.Value ?? "Ada",
+                ["sub"] = "ada",
+                ["jti"] = $"{Guid.NewGuid()}",
+                [claim?.Name ?? "name"] = claim?.Value ?? "Ada",
             },
             SigningCredentials = new SigningCredentials(key ?? Key, "RS256"),
         }));
