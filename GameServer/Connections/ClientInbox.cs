@@ -93,7 +93,7 @@ internal sealed class ClientInbox(LoginWatch logins, ServerMetrics metrics)
                 simulation.ClientConnected(next.Connection.Id, admission.Ticket, admission.Reason);
                 break;
             case null:
-                simulation.ClientDisconnected(next.Connection.Id);
+                simulation.ClientDisconnected(next.Connection.Id, isLost: !isEnded);
                 break;
         }
     }

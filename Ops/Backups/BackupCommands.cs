@@ -150,8 +150,8 @@ internal static class BackupCommands
             errors.Say($"Warning: only PostgreSQL backups are listed. {problem.Message}");
         }
 
-        var marked = await ConsistentCut.ListMarkedAsync(cockroach, place, cancellation);
-        return [.. marked, .. await BackupPlace.ListAsync(cockroach, place, cancellation)];
+        var consistent = await BackupPlace.ListAsync(cockroach, place, cancellation);
+        return [.. await ConsistentCut.ListMarkedAsync(cockroach, place, cancellation), .. consistent];
     }
 
     private static string ReadKey(ParseResult parsed) => File.ReadAllText(parsed.GetRequiredValue(Key)).Trim() is { Length: >= KeyLengthMin } key

@@ -252,8 +252,8 @@ public sealed class Simulation
     /// <summary>A client connected and its ticket was good.</summary>
     public void ClientConnected(int connection, in Ticket ticket, ConnectReason reason) => _sessions.Connected(connection, ticket, reason);
 
-    /// <summary>A client's connection ended, for whatever reason.</summary>
-    public void ClientDisconnected(int connection) => _sessions.Disconnected(connection);
+    /// <summary>A client's connection ended. One that ended with its login does not count as lost.</summary>
+    public void ClientDisconnected(int connection, bool isLost = true) => _sessions.Disconnected(connection, isLost);
 
     /// <summary>The transport measured the way to a client.</summary>
     public void ClientPathChanged(int connection, in ClientPath path) => _sessions.PathChanged(connection, path);

@@ -76,10 +76,7 @@ internal sealed partial class Storm
         });
     }
 
-    /// <summary>
-    /// Most or all machines, the database included, jump together. Once in a storm. The error is more than a short downtime, which a cold
-    /// start could not tell from it.
-    /// </summary>
+    /// <summary>Most or all machines, the database included, jump together by minutes or more. Once in a storm.</summary>
     public void SetSeveralClocks()
     {
         if (_time.DateErrors.Count > 0 || _hasSetSeveralClocks)

@@ -67,9 +67,8 @@ internal sealed class PortClaims : IDisposable
         var socket = new Socket(AddressFamily.InterNetwork, type, type == SocketType.Stream ? ProtocolType.Tcp : ProtocolType.Udp);
         try
         {
+            // It must not listen: a child process that starts meanwhile has a copy until its exec, which would keep the port in use.
             socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
-            if (type == SocketType.Stream)
-                socket.Listen(1);
             return socket;
         }
         catch (SocketException)

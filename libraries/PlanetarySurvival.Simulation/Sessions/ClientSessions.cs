@@ -102,7 +102,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             world.Output.Requests.Add(client.Claim = Load(client));
     }
 
-    public void Disconnected(int connection)
+    public void Disconnected(int connection, bool isLost)
     {
         if (!_clients.TryGetValue(connection, out var client))
             return;
@@ -113,7 +113,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         if (player is null)
             return;
 
-        world.Disconnects++;
+        if (isLost)
+            world.Disconnects++;
         player.LossCounted = true;
         player.Attendance.IsDisconnectPending = true;
         player.Changed = true;

@@ -3286,7 +3286,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "0bd72e770d8ca6d8e279f2bc5e27799e1c63753dc6f899a26fa6a4a05a5f373e" }
+      annotations: { planetary-survival/settings: "9c859e6864e6f6e84471f6c5f2116693122caa43dcf836c1b77aec2b462bdc39" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false
