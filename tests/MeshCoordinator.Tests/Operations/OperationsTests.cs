@@ -52,7 +52,11 @@ public sealed class OperationsTests
         Assert.True(plan.GetProperty("balancing_paused").GetBoolean());
         Assert.Equal(0, plan.GetProperty("steps").GetArrayLength());
         Assert.Equal(HttpStatusCode.NoContent, (await http.DeleteAsync($"{mesh}/balancing/pause")).StatusCode);
-        Assert.False((await GetAsync(http, $"{mesh}/map")).GetProperty("balancing_paused").GetBoolean());
+        Assert.False((await GetAsync(http, $"{mesh}/plan")).GetProperty("balancing_paused").GetBoolean());
+
+        // The plan comes from the leader. The map is this coordinator's own copy, which follows later if another one leads by now.
+        await Wait.UntilAsync(
+            async () => !(await GetAsync(http, $"{mesh}/map")).GetProperty("balancing_paused").GetBoolean(), "the map shows that");
 
         await AssertProblemAsync(HttpStatusCode.NotFound, "Server 'nobody' does not exist", await http.PutAsync($"{mesh}/servers/nobody/drain", null));
         await AssertProblemAsync(HttpStatusCode.BadRequest, "'here' is not a valid region id", await http.GetAsync($"{mesh}/regions/here"));
