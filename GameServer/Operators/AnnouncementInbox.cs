@@ -1,6 +1,4 @@
-using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.Contracts.Cache;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Storage;
 using StackExchange.Redis;
@@ -8,22 +6,22 @@ using StackExchange.Redis;
 namespace PlanetarySurvival.GameServer.Operators;
 
 /// <summary>What operators say to all players, on its way from Redis to the tick thread.</summary>
-internal sealed class AnnouncementInbox(SharedCache cache) : BackgroundService
+internal sealed partial class AnnouncementInbox(SharedCache cache, ILogger<AnnouncementInbox> logger) : BackgroundService
 {
     /// <summary>Lines that wait for the next tick; more are dropped.</summary>
     public const int WaitingMax = 16;
 
-    private readonly BoundedQueue<string> _waiting = new(WaitingMax);
+    private readonly BoundedQueue<Announcement> _waiting = new(WaitingMax);
 
     /// <summary>Gives the simulation what was said since the last tick. Called by the tick thread.</summary>
     public void DrainInto(Simulation.Simulation simulation)
     {
-        while (TryTake(out var text))
-            simulation.Announce(text);
+        while (TryTake(out var announcement))
+            simulation.Announce(announcement);
     }
 
     /// <summary>The next line; false if none waits.</summary>
-    public bool TryTake([NotNullWhen(true)] out string? text) => _waiting.TryDequeue(out text);
+    public bool TryTake(out Announcement announcement) => _waiting.TryDequeue(out announcement);
 
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -33,9 +31,17 @@ internal sealed class AnnouncementInbox(SharedCache cache) : BackgroundService
         await redis.GetSubscriber().SubscribeAsync(RedisChannel.Literal(CacheKeys.Announcements), (_, text) => Take(text), CommandFlags.FireAndForget);
     }
 
-    private void Take(string? text)
+    private void Take(string? message)
     {
-        if (text is not null && Say.IsSayable(text))
-            _waiting.TryEnqueue(text);
+        if (Announcement.Parse(message) is { } announcement)
+            _waiting.TryEnqueue(announcement);
+        else
+            Log.Malformed(logger);
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(2440, LogLevel.Warning, "Ignored a malformed announcement from Redis. Use 'ops say' of this release.")]
+        public static partial void Malformed(ILogger logger);
     }
 }

@@ -53,7 +53,8 @@ internal static class SayCommand
         try
         {
             await using var redis = await ConnectionMultiplexer.ConnectAsync(address);
-            return await redis.GetSubscriber().PublishAsync(RedisChannel.Literal(CacheKeys.Announcements), text) is > 0 and var servers
+            var message = new Announcement((uint)Random.Shared.Next(), text).ToString();
+            return await redis.GetSubscriber().PublishAsync(RedisChannel.Literal(CacheKeys.Announcements), message) is > 0 and var servers
                 ? servers
                 : throw new CommandException(ExitCode.Refused, $"{Failed}: no game server is subscribed. Check that --cache is the mesh's Redis.");
         }

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
@@ -423,7 +424,7 @@ public sealed class Simulation
     }
 
     /// <summary>An operator says something to all players of the mesh; the others are told by their own servers.</summary>
-    public void Announce(string text) => _chat.Announce(text);
+    internal void Announce(in Announcement announcement) => _chat.Announcements.Add(announcement);
 
     /// <summary>An operator puts a player out. All servers are told: whichever has it, or gets it in the next seconds, saves it and lets it go.</summary>
     public void Kick(PlayerId player) => _sessions.Kick(player);

@@ -24,7 +24,7 @@ public sealed class SayCommandTests
         Assert.StartsWith("The announcement was not delivered: no game server is subscribed", nobody.Errors);
         Assert.Equal((0, "Game servers that received the announcement: 1.\n"), (somebody.Code, somebody.Output));
         Assert.Equal("Warning: this change is not in the audit log. No database is set; pass --database.\n", somebody.Errors);
-        Assert.Equal("The mesh restarts at noon.", await heard.Task);
+        Assert.Equal("The mesh restarts at noon.", Announcement.Parse(await heard.Task)?.Text);
         Assert.Equal((2, ""), (away.Code, away.Output));
         Assert.StartsWith($"The announcement was not delivered: Redis at localhost:{redis.Port} is unreachable.", away.Errors);
     }

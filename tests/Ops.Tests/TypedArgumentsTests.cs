@@ -74,7 +74,7 @@ public sealed class TypedArgumentsTests(BackedUpWorld world) : IClassFixture<Bac
         var run = await OpsRun.OfProgramAsync("say", "@everyone restart at noon", "--cache", $"redis://{redis.ConnectionString}", "--database", database);
 
         Assert.Equal((0, ""), (run.Code, run.Errors));
-        Assert.Equal("@everyone restart at noon", (await heard.ReadAsync()).Message);
+        Assert.Equal("@everyone restart at noon", Announcement.Parse((await heard.ReadAsync()).Message)?.Text);
         Assert.Equal("@everyone restart at noon", await BackedUpWorld.ScalarAsync<string>(database, "SELECT detail FROM audit_log WHERE did = 'announce'"));
     }
 

@@ -93,7 +93,7 @@ internal sealed class ChatChannel(SendToPrimary send)
         Keep(line.Line);
     }
 
-    /// <summary>Takes a line without an id from the primary: an announcement, or one that it sent before the resume arrived.</summary>
+    /// <summary>Takes a line without an id from the primary: a notice, or one that it sent before the resume arrived.</summary>
     public void Hear(in ChatLine line, TimeSpan now)
     {
         if (!line.Player.IsNone)

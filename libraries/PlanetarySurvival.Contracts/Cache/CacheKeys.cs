@@ -18,7 +18,7 @@ internal static class CacheKeys
     /// <summary>The maximum number of players in the <see cref="Leaderboard"/>; those with less experience are removed.</summary>
     public const int LeaderboardPlayersMax = 1000;
 
-    /// <summary>A pub/sub channel for announcements, which game servers forward to all their players.</summary>
+    /// <summary>A pub/sub channel for each <see cref="Announcement"/>, which game servers forward to all their players.</summary>
     public const string Announcements = "announcements";
 
     /// <summary>The key that holds the name of the game server on which a player was last seen.</summary>

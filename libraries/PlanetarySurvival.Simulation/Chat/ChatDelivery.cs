@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatFilters filters, HeardLines heard)
 {
     /// <summary>Without a <see cref="ChatResume"/> or a <see cref="ChatHandOver"/> by then, delivery starts at the arrival.</summary>
-    private const uint StartTicksMax = ProtocolLimits.TickRate;
+    public const uint StartTicksMax = ProtocolLimits.TickRate;
 
     /// <summary>How far back delivery starts after a <see cref="ChatHandOver"/>. Its list reaches twice as far.</summary>
     private const uint HandOverTicks = 3 * ProtocolLimits.TickRate;

@@ -41,7 +41,10 @@ internal sealed class ChatStage
         _heard = new HeardLines(world);
         _reports = new PlayerReports(world, _heard);
         _delivery = new ChatDelivery(world, _history, _filters, _heard);
+        Announcements = new Announcements(world, _delivery);
     }
+
+    public Announcements Announcements { get; }
 
     public ChatFilters Filters => _filters;
 
@@ -58,6 +61,7 @@ internal sealed class ChatStage
         while (chat.Unsent?.Count > 0 && (_filters.IsReady(client) || _filters.HasWaited(client)))
             Publish(client, chat.Speaker!, chat.Unsent.Dequeue());
         _delivery.Step(client);
+        Announcements.Step(client);
         _reports.Step(client);
     }
 
@@ -103,13 +107,6 @@ internal sealed class ChatStage
         {
             _delivery.TakeOver(handOver);
         }
-    }
-
-    /// <summary>Sends an operator's text to this server's players. It has no id, because each server is given it separately.</summary>
-    public void Announce(string text)
-    {
-        foreach (var player in _world.Players.Values)
-            Tell(player, text);
     }
 
     /// <summary>Sends one player a line without a speaker.</summary>

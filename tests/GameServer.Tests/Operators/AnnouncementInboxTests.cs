@@ -35,13 +35,13 @@ public sealed class AnnouncementInboxTests
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(connectionString);
         await Wait.UntilAsync(async () => await SayAsync("\u0007") == 1, "the server listens");
-        foreach (var nonsense in new[] { "", "two\nlines", new string('x', 201) })
+        foreach (var nonsense in new[] { "", "no id", "two\nlines", "1\ntwo\nlines", "1\n", "1\n" + new string('x', 201) })
             await SayAsync(nonsense);
-        await SayAsync(text);
+        await SayAsync(new Announcement(7, text).ToString());
 
-        string? heard = null;
+        var heard = default(Announcement);
         await Wait.UntilAsync(() => server.Get<AnnouncementInbox>().TryTake(out heard), "it is heard");
-        Assert.Equal(text, heard);
+        Assert.Equal(new Announcement(7, text), heard);
 
         Task<long> SayAsync(string line) => redis.GetSubscriber().PublishAsync(RedisChannel.Literal(CacheKeys.Announcements), line);
     }

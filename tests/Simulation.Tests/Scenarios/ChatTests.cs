@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 
@@ -25,9 +26,9 @@ public class ChatTests
     {
         var mesh = new Scenario(servers: 3, seed: 22);
         var clients = Enumerable.Range(1, 6).Select(i => mesh.Join((ulong)i)).ToArray();
-        mesh.Run(90);
+        mesh.Run(180);
         foreach (var server in mesh.Servers.Values)
-            server.Simulation.Announce("The mesh restarts at noon.");
+            server.Simulation.Announce(new Announcement(1, "The mesh restarts at noon."));
         mesh.Run(30);
 
         Assert.All(clients, client => Assert.Equal([new ChatLine(default, "", "The mesh restarts at noon.")], client.Heard));

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 
@@ -20,7 +21,7 @@ public class ChatTextTests
         clients[0].Say(Ordinary);
         mesh.Run(30);
         foreach (var server in mesh.Servers.Values)
-            server.Simulation.Announce(Forged);
+            server.Simulation.Announce(new Announcement(1, Forged));
         mesh.Run(30);
 
         Assert.All(clients, client => Assert.Equal([Cleaned, " ", Ordinary, Cleaned], client.Heard.Select(line => line.Text)));

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
@@ -47,6 +48,51 @@ public class MovingChatTests
 
         Assert.Contains(_mesh.Clients, client => client.Losses > 0);
         AssertHeard((_, _) => true);
+    }
+
+    [Theory]
+    [InlineData(11)]
+    [InlineData(12)]
+    [InlineData(13)]
+    public void Every_announcement_arrives_once_and_in_order_through_transfers_and_a_failover(int seed)
+    {
+        const int Count = 30;
+        Begin(seed, _ => true);
+        for (var id = 0u; id < Count; id++)
+        {
+            if (id == Count / 2)
+                _mesh.Kill(_mesh.Servers.Values.MaxBy(node => node.Simulation.Status.Players)!.Name);
+
+            // Each server gets it at another time.
+            foreach (var server in _mesh.Servers.Values.ToList())
+            {
+                server.Simulation.Announce(new Announcement(id, $"news {id}"));
+                _mesh.Run(Second / 5);
+            }
+        }
+
+        _mesh.Run(3 * Second);
+
+        Assert.True(_mesh.TransfersBetweenServers > 10 && _mesh.Clients.Any(client => client.Losses > 0), "too little happened");
+        var all = Enumerable.Range(0, Count).Select(id => $"news {id}");
+        Assert.All(_mesh.Clients, client => Assert.Equal(all, client.Heard.Select(line => line.Text)));
+    }
+
+    [Fact]
+    public void A_login_gets_the_announcements_of_the_last_30_seconds_only()
+    {
+        _mesh = new Scenario(servers: 1, seed: 14);
+        foreach (var (id, text) in new[] { (1u, "old"), (2u, "recent") })
+        {
+            _mesh.Servers.Values.Single().Simulation.Announce(new Announcement(id, text));
+            _mesh.Run(20 * Second);
+        }
+
+        var client = _mesh.Join(1);
+        client.UseSdkChat();
+        _mesh.Run(3 * Second);
+
+        Assert.Equal(["recent"], client.Heard.Select(line => line.Text));
     }
 
     [Theory]

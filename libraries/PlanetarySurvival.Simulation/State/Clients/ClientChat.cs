@@ -52,6 +52,9 @@ internal sealed class ClientChat(uint connectedTick)
     /// <summary>For a client without numbered chat, the lines that its previous server has dealt with.</summary>
     public HashSet<ChatId>? HeardElsewhere { get; set; }
 
+    /// <summary>The position after the last announcement that was sent on this connection.</summary>
+    public long NextAnnouncement { get; set; }
+
     /// <summary>The report that waits for its turn.</summary>
     public PlayerReport? Report { get; set; }
 
