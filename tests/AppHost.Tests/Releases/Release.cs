@@ -61,6 +61,7 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
     {
         Chart = cluster.ChartOf(commit);
         await InstallAsync(more);
+        await WaitForPodsAsync();
         Chart = Published.Chart;
     }
 
@@ -140,6 +141,12 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
 
     /// <summary>Frees the storage class and the node ports for the next release.</summary>
     public async ValueTask DisposeAsync() => await HelmAsync("uninstall", name, "--ignore-not-found");
+
+    // A pod that is created while its StatefulSet is deleted outlasts it for a moment, and the chart counts it as a running mesh.
+    private Task WaitForPodsAsync() => Wait.UntilAsync(
+        async () => (await Client.AppsV1.ListNamespacedStatefulSetAsync(name)).Items
+            .All(set => set.Name() is not ("game-server" or "mesh-coordinator") || set.Status.Replicas == set.Spec.Replicas),
+        "the mesh has its pods");
 
     private async Task<int> CountRevisionsAsync() =>
         (await Client.CoreV1.ListSecretForAllNamespacesAsync(labelSelector: $"owner=helm,name={name}")).Items.Count;
