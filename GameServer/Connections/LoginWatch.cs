@@ -11,13 +11,14 @@ namespace PlanetarySurvival.GameServer.Connections;
 /// </summary>
 internal sealed partial class LoginWatch(NpgsqlDataSource database, ILogger<LoginWatch> logger) : BackgroundService
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
-
     private readonly Lock _lock = new();
     private readonly List<ClientConnection> _watched = [];
     private readonly ConcurrentQueue<ClientConnection> _ended = [];
     private TaskCompletionSource _added = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private bool _isDatabaseAway;
+
+    /// <summary>The time between two checks of all connections.</summary>
+    public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>How long new connections wait for a database that has stopped answering. A transfer may need one of them.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(1);
@@ -44,15 +45,19 @@ internal sealed partial class LoginWatch(NpgsqlDataSource database, ILogger<Logi
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        var due = Task.Delay(Interval, stoppingToken);
         while (!stoppingToken.IsCancellationRequested)
         {
-            await _added.Task.WaitAsync(Interval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var checksAll = await Task.WhenAny(due, _added.Task) == due;
+            if (checksAll)
+                due = Task.Delay(Interval, stoppingToken);
+
             ClientConnection[] connections;
             lock (_lock)
             {
                 _added = new(TaskCreationOptions.RunContinuationsAsynchronously);
                 _watched.RemoveAll(one => one.LoginState == LoginState.Ended || (one.LoginState == LoginState.Accepted && !one.IsPresent));
-                connections = [.. _watched];
+                connections = [.. _watched.Where(one => checksAll || one.LoginState == LoginState.Unchecked)];
             }
 
             if (connections.Length > 0)

@@ -30,7 +30,8 @@ internal sealed class Announcements(ServerWorld world, ChatDelivery delivery)
             _recent.Dequeue();
 
         var chat = client.Chat;
-        if (chat.NextAnnouncement == _end || client is not { Welcomed: true, Player: not null, Chat.ArrivedTick: { } arrived })
+        if (_recent.Count == 0 || chat.NextAnnouncement == _end ||
+            client is not { Welcomed: true, Player: not null, Chat.ArrivedTick: { } arrived })
             return;
 
         // A line without its id would be shown twice by a client whose ChatResume is still on its way.

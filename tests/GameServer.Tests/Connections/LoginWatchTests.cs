@@ -60,6 +60,23 @@ public sealed class LoginWatchTests(WorldDatabase world) : IClassFixture<WorldDa
     }
 
     [Fact]
+    public async Task A_new_connection_causes_no_check_of_the_others()
+    {
+        await using var server = await StartAsync(ticks: false, interval: Timeout.InfiniteTimeSpan);
+        var login = await LogInAsync();
+        using var first = Connect(server, login);
+        await Wait.UntilAsync(() => Accepted(server) == 1, "the first is checked");
+        await world.ExecuteAsync($"DELETE FROM logins WHERE id = '{login}'");
+
+        using var second = Connect(server, Guid.NewGuid(), player: 78);
+
+        var connections = server.Get<ClientConnections>();
+        await Wait.UntilAsync(
+            () => connections.All.Any(one => one.Login != login && one.LoginState == LoginState.Ended), "the second is checked");
+        Assert.Equal(LoginState.Accepted, connections.All.Single(one => one.Login == login).LoginState);
+    }
+
+    [Fact]
     public async Task An_outage_of_the_database_neither_ends_a_connection_nor_keeps_one_out()
     {
         await using var server = await StartAsync(ticks: true);
@@ -108,11 +125,15 @@ public sealed class LoginWatchTests(WorldDatabase world) : IClassFixture<WorldDa
         return login;
     }
 
-    private async Task<TestServer> StartAsync(bool ticks)
+    private async Task<TestServer> StartAsync(bool ticks, TimeSpan? interval = null)
     {
         PostgresServer.Require();
         await world.ExecuteAsync("CREATE TABLE IF NOT EXISTS logins (id UUID PRIMARY KEY, expires_at TIMESTAMPTZ, player INT8)");
         return await TestServer.StartAsync(ticks: ticks, database: world.ConnectionString, configure: services => services.AddSingleton(
-            all => new LoginWatch(world.Source, all.GetRequiredService<ILogger<LoginWatch>>()) { Patience = Wait.Limit }));
+            all => new LoginWatch(world.Source, all.GetRequiredService<ILogger<LoginWatch>>())
+            {
+                Interval = interval ?? TimeSpan.FromSeconds(1),
+                Patience = Wait.Limit,
+            }));
     }
 }
