@@ -65,12 +65,12 @@ public sealed class LoginWatchTests(WorldDatabase world) : IClassFixture<WorldDa
         await using var server = await StartAsync(ticks: false, interval: Timeout.InfiniteTimeSpan);
         var login = await LogInAsync();
         using var first = Connect(server, login);
-        await Wait.UntilAsync(() => Accepted(server) == 1, "the first is checked");
+        var connections = server.Get<ClientConnections>();
+        await Wait.UntilAsync(() => connections.Waiting == 1 && Accepted(server) == 1, "the first is checked");
         await world.ExecuteAsync($"DELETE FROM logins WHERE id = '{login}'");
 
         using var second = Connect(server, Guid.NewGuid(), player: 78);
 
-        var connections = server.Get<ClientConnections>();
         await Wait.UntilAsync(
             () => connections.All.Any(one => one.Login != login && one.LoginState == LoginState.Ended), "the second is checked");
         Assert.Equal(LoginState.Accepted, connections.All.Single(one => one.Login == login).LoginState);
