@@ -17,7 +17,7 @@ internal sealed record LoginSecrets(byte[] Newest, byte[] Former, byte[] Success
     /// <summary>A device holds the response to its last request, so only requests that arrive after that one can displace it.</summary>
     public const int SuccessorsMax = 16;
 
-    /// <summary>The secrets after a renewal that issues <paramref name="next"/>; null if the shown one is not unused.</summary>
+    /// <summary>The secrets after a renewal that issues <paramref name="next"/>; null if the shown one is used or unknown.</summary>
     public LoginSecrets? Renew(byte[] shown, byte[] next) =>
         Issued().Exists(hash => hash.SequenceEqual(shown)) ? new LoginSecrets(next, shown, [.. shown, .. next]) : null;
 

@@ -54,10 +54,12 @@ internal static class TicketsSetup
             return Problems.TooMany(context, retryAfter);
 
         var since = passes.Read(player, pass) ?? time.GetUtcNow();
-        var (hasRun, accounted) = await queue.TryRunAsync(() => accounts.NamesAsync([player], cancellation), cancellation);
+
+        // This query is what the queue paces. The account may have been deleted while the request waited for its turn.
+        var (hasRun, names) = await queue.TryRunAsync(() => accounts.NamesAsync([player], cancellation), cancellation);
         if (!hasRun)
             return Problems.ComeBack(context, "Too many players are joining at once, or the database is slow.", RetryAfterSeconds);
-        if (accounted is not { Count: > 0 })
+        if (names is not { Count: > 0 })
             return Confirmations.Gone();
 
         var (ticket, wait) = await office.IssueAsync(user, player, name, client, resume, since, cancellation);

@@ -17,8 +17,8 @@ internal sealed class ChatFilters(ServerWorld world)
     private const uint KeptTicks = 600 * ProtocolLimits.TickRate;
 
     /// <summary>
-    /// Peers are asked so often, once the database has been silent for so long. Their filter must be newer by as much, because the time
-    /// on the link is missing from an age.
+    /// The interval at which a server asks its peers while the database is silent. A peer's filter must be newer by at least this much,
+    /// because an age does not include the time on the link.
     /// </summary>
     private const uint AskTicks = ProtocolLimits.TickRate;
 

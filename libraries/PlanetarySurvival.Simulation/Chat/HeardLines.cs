@@ -20,7 +20,7 @@ internal sealed class HeardLines(ServerWorld world)
 {
     public const int LinesMax = 2048;
 
-    /// <summary>The newest lines, which a report has whoever said them.</summary>
+    /// <summary>How many of the newest lines a report includes from all speakers.</summary>
     public const int ContextLines = 100;
 
     /// <summary>What thinning leaves at most. The rate limit lets one speaker say fewer in the time that lines are kept.</summary>
