@@ -47,7 +47,7 @@ internal sealed partial class HealingLog
                 case HealingAction.TrialPassed:
                     Log.TrialPassed(_logger, decision.Subject, decision.Evidence);
                     break;
-                case HealingAction.TrialFailed:
+                case HealingAction.TrialFailed or HealingAction.TrialInconclusive:
                     Log.TrialFailed(_logger, decision.Subject, decision.Pause.TotalSeconds, decision.Evidence);
                     break;
             }

@@ -14,4 +14,5 @@ internal enum HealingAction
     TrialBegun,
     TrialPassed,
     TrialFailed,
+    TrialInconclusive,
 }

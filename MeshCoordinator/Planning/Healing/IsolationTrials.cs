@@ -101,7 +101,7 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
         // Nobody can be moved out of a player's own region, so that trial waits as long again for the region to be empty.
         var isNewBuild = !one.Builds.Contains(build);
         var pause = PauseOf(one) * (!part.Player.IsNone && reports.PlayersIn(region.Id) > 0 ? 2 : 1);
-        if (!isNewBuild && round.Now - one.PausedAt < pause)
+        if ((!isNewBuild && round.Now - one.PausedAt < pause) || (one.Postponed.Build == build && round.Now < one.Postponed.Until))
             return;
 
         var trial = new Trial(server.Holder, build, region.Id, round.Now)
@@ -131,7 +131,7 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
             (round.RegionOf(part) ?? region) != region)
             one.Trial = null;
         else if (round.Now - trial.BegunAt > TrialMax)
-            Fail(part, one, $"It did not run on {server.Name} within {TrialMax.TotalSeconds:0} s.", round.Now, counts: false);
+            Postpone(part, one, trial, round.Now);
         else if (!trial.IsLifted)
             trial.IsLifted = !trial.CanEmpty ||
                 !Others(trial, round).Any(other => HasPlayers(other) || round.Now - trial.BegunAt < EmptyingMin);
@@ -151,12 +151,19 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
                 new(HealingAction.TrialPassed, part.ToString(), $"{trial.Server.Server} has run it for {one.Proven.TotalSeconds:0} s."));
     }
 
-    private void Fail(WorldPart part, Case one, string evidence, TimeSpan now, bool counts = true)
+    private void Fail(WorldPart part, Case one, string evidence, TimeSpan now)
     {
-        var failures = one.Failures;
         Isolated(part, [one.Trial!.Build], now);
-        one.Failures = counts ? one.Failures : failures;
         decisions.Enqueue(new(HealingAction.TrialFailed, part.ToString(), evidence, PauseOf(one)));
+    }
+
+    // A trial without a result says nothing about the part or the build.
+    private void Postpone(WorldPart part, Case one, Trial trial, TimeSpan now)
+    {
+        one.Trial = null;
+        one.Postponed = (trial.Build, now + firstPause);
+        var evidence = $"It did not run on {trial.Server.Server} within {TrialMax.TotalSeconds:0} s.";
+        decisions.Enqueue(new(HealingAction.TrialInconclusive, part.ToString(), evidence, firstPause));
     }
 
     private TimeSpan PauseOf(Case one) => firstPause * (1 << Math.Clamp(one.Failures - 1, 0, DoublingsMax));
@@ -193,6 +200,9 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
         public int Failures { get; set; }
 
         public TimeSpan PausedAt { get; set; }
+
+        /// <summary>The build of the last trial without a result, and when it may be tried again.</summary>
+        public (string? Build, TimeSpan Until) Postponed { get; set; }
 
         /// <summary>How long it has run since its last failure. A player who crosses a border needs several trials.</summary>
         public TimeSpan Proven { get; set; }
