@@ -95,7 +95,9 @@ internal sealed partial class MeshLeader(
                 commands.Add(new MeshCommand.Isolate(verdict));
 
             var opened = state.Apply(commands);
-            var changes = MeshPlanner.Explain(opened, memory.Reports, _rules, now).Take(MeshLimits.CommandsPerEntryMax - commands.Count).ToArray();
+            var round = MeshPlanner.Plan(opened, memory.Reports, _rules, now);
+            memory.Reports.Adopt(round, opened, now);
+            var changes = round.Changes.Take(MeshLimits.CommandsPerEntryMax - commands.Count).ToArray();
             foreach (var (command, reason) in changes)
             {
                 commands.Add(command);
@@ -162,7 +164,7 @@ internal sealed partial class MeshLeader(
     /// <summary>The commands of the last <see cref="Round"/> are committed and applied.</summary>
     public void Committed(List<MeshCommand> commands)
     {
-        desk.TryLead((_, memory, _) => memory.Reports.Changes.Committed());
+        desk.TryLead((_, memory, _) => memory.Reports.Committed());
         foreach (var command in commands)
         {
             switch (command)

@@ -27,11 +27,9 @@ internal static class BalancingEndpoints
     private static Results<Ok<PlanAnswer>, ProblemHttpResult> Explain(
         LeaderDesk desk, IOptions<PlanningOptions> planning, IOptions<PlanetOptions> planet)
     {
-        // All servers at once, not in turns.
-        var rules = PlanRules.From(planning.Value, planet.Value) with { ServersPerRound = MeshLimits.ServersMax };
+        var rules = PlanRules.From(planning.Value, planet.Value);
         var answer = default(PlanAnswer);
-        desk.TryLead((state, memory, now) => answer = new PlanAnswer(state.BalancingPaused, [.. MeshPlanner
-            .Explain(state with { BalancingPaused = false }, memory.Reports, rules, now).Select(change => PlanStepAnswer.Of(change, state))]));
+        desk.TryLead((state, memory, now) => answer = PlanAnswer.Of(state, memory.Reports, rules, now));
         return answer is null ? Problems.NoLeader() : TypedResults.Ok(answer);
     }
 }

@@ -44,7 +44,7 @@ internal sealed partial class MeshPlan
         foreach (var (_, region) in _state.Regions)
         {
             var owner = ShareOf(region.Owner);
-            var change = reports.Changes.Of(region.Id);
+            var change = _replicas.Of(region.Id);
             if (region is { Open: true, Moving: false, OwnerGone: false } && reports.IsHeard(region) && change is null)
             {
                 if (!region.Retiring && !reports.RegionsOnTrial.Contains(region.Id) &&

@@ -8,11 +8,11 @@ internal sealed partial class MeshPlan
     /// <summary>Commits the changes that owners have prepared, and cancels those that cannot be finished.</summary>
     public void FinishReplicaChanges()
     {
-        foreach (var change in reports.Changes.Count == 0 ? [] : reports.Changes.All.ToArray())
+        foreach (var change in reports.Changes.All)
         {
             var region = (change.IsProposed ? _committed : _state).Regions.GetValueOrDefault(change.Region);
             if (region?.Epoch != change.Epoch || region.Backup == change.Next || !(change.IsProposed || IsPossible(change, region)))
-                reports.Changes.End(change);
+                _replicas = _replicas.Without(change);
             else if (change.IsProposed || reports.Held(region)?.PreparedChange == change.Id)
                 Finish(change, region);
         }
@@ -33,8 +33,7 @@ internal sealed partial class MeshPlan
         MeshCommand[] commands = change.Next is { Incarnation: var next }
             ? [new MeshCommand.SetBackup(region.Id, region.Epoch, next), new MeshCommand.SetSynced(region.Id, region.Epoch, next, Synced: true)]
             : [change.Reason == PlanReason.Quiet ? new MeshCommand.Retire(region.Id, region.Epoch) : new MeshCommand.SetBackup(region.Id, region.Epoch, null)];
-        change.IsProposed = true;
-        reports.ReplicaChanges(region.Id);
+        _replicas = _replicas.With(change with { IsProposed = true });
         _changes.AddRange(commands.Select(command => new PlannedChange(command, change.Reason)));
         if (_state.Regions.GetValueOrDefault(region.Id) is not { } before)
             return;
@@ -52,7 +51,8 @@ internal sealed partial class MeshPlan
 
         if (CanPrepare(region))
         {
-            reports.Changes.Begin(region, next?.Server.Holder, reason, now);
+            var id = (ulong)now.Ticks + 1;
+            _replicas = _replicas.With(new(region.Id, region.Epoch, id, region.Owner.Incarnation, next?.Server.Holder, reason));
             next?.StandbyLoad += Balance.Weight(reports.PlayersIn(region.Id));
         }
         else if (next is null && reason == PlanReason.Quiet)
@@ -65,7 +65,7 @@ internal sealed partial class MeshPlan
         }
     }
 
-    private bool IsChanging(RegionRecord region) => reports.Changes.Of(region.Id) is not null;
+    private bool IsChanging(RegionRecord region) => _replicas.Of(region.Id) is not null;
 
     // A replica that is silent or unreachable holds acknowledgements up, so it is dropped at once.
     private bool CanPrepare(RegionRecord region) =>

@@ -12,9 +12,10 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     private readonly Dictionary<IncarnationId, ServerShare> _shares = [];
     private readonly MeshState _committed = state;
     private MeshState _state = state;
+    private ReplicaChanges _replicas = reports.Changes;
 
     /// <summary>What was planned so far.</summary>
-    public IReadOnlyList<PlannedChange> Changes => _changes;
+    public PlannedRound Result => new(_changes, _replicas);
 
     /// <summary>The silent become suspect, the talkative are trusted again, those that want to go drain, and the long dead are forgotten.</summary>
     public void JudgeServers()
@@ -27,13 +28,13 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             switch (server.State)
             {
                 case ServerState.Dead:
-                    if (reports.SilenceOf(server.Incarnation, now) > PlanRules.ForgetDeadAfter)
+                    if (SilenceOf(server.Incarnation) > PlanRules.ForgetDeadAfter)
                         Do(new MeshCommand.Forget(server.Incarnation, default), PlanReason.Gone);
                     break;
                 case var _ when server.Leaving:
                     Do(new MeshCommand.Forget(server.Incarnation, report?.Counters ?? default), PlanReason.Gone);
                     break;
-                case ServerState.Ready or ServerState.Draining when reports.IsMissed(server.Incarnation, now):
+                case ServerState.Ready or ServerState.Draining when IsMissed(server.Incarnation):
                     Do(new MeshCommand.SetState(server.Incarnation, ServerState.Suspect), PlanReason.Silence);
                     break;
                 case ServerState.Suspect when report is not null && reports.IsRecent(server.Incarnation, now) &&
@@ -53,7 +54,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         // A leaving server that fell silent before it released everything is a suspect like any other.
         foreach (var (_, server) in _state.Servers)
         {
-            if (server is { Leaving: true, IsLive: true } && reports.IsMissed(server.Incarnation, now))
+            if (server is { Leaving: true, IsLive: true } && IsMissed(server.Incarnation))
                 Do(new MeshCommand.SetState(server.Incarnation, ServerState.Suspect), PlanReason.Silence);
         }
     }
@@ -179,8 +180,8 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (current is { IsReady: true } || (current is { Server.Leaving: false } && (IsHandedOver(region) || MustFinishMove(region))))
                 continue;
 
-            if (current is null && reports.Changes.Of(region.Id) is { IsProposed: false } change)
-                reports.Changes.End(change);
+            if (current is null && _replicas.Of(region.Id) is { IsProposed: false } change)
+                _replicas = _replicas.Without(change);
             if ((BestBackup(region) ?? (current is null ? ExcludedBackup(region) : null)) is { } better)
                 ChangeReplica(region, better, PlanReason.BackupMissing);
             else if (current is null ? region.Backup is not null : IsExiting(region.Backup) && !IsExiting(region.Owner) && CanPrepare(region))
@@ -219,7 +220,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     {
         var isPromoted = region is { Cold: false, OwnerGone: false } && reports.Held(region) is null;
         return (region.BackupSynced ? region.Backup : isPromoted ? region.Owner : null) is { } holder &&
-            _state.Find(holder.Incarnation) is { State: ServerState.Suspect } && reports.SilenceOf(holder.Incarnation, now) < PlanRules.BackupBackWithin;
+            _state.Find(holder.Incarnation) is { State: ServerState.Suspect } && SilenceOf(holder.Incarnation) < PlanRules.BackupBackWithin;
     }
 
     /// <summary>
@@ -245,6 +246,10 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
     private bool IsNeeded(RegionId region) =>
         reports.UnwantedFor(region.Around(0), now) <= rules.QuietAfter || rules.Spawn.Contains(region.Around(0));
+
+    private TimeSpan SilenceOf(IncarnationId server) => reports.HasMet(server) ? reports.SilenceOf(server, now) : TimeSpan.Zero;
+
+    private bool IsMissed(IncarnationId server) => reports.HasMet(server) && reports.IsMissed(server, now);
 
     private ServerShare? ShareOf(Holder? holder) => holder is { } server ? _shares.GetValueOrDefault(server.Incarnation) : null;
 
@@ -276,8 +281,6 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         if (!Do(command, reason))
             return;
 
-        if (command is MeshCommand.SetBackup)
-            reports.ReplicaChanges(region);
         if (before is not null)
             Count(before, -1);
         if (_state.Regions.TryGetValue(region, out var after))

@@ -8,15 +8,10 @@ internal static class MeshPlanner
     /// <summary>
     /// The commands that bring the mesh closer to: every active region has a live owner and a backup elsewhere, every ready server holds a
     /// region, and the load is spread over them. Each command fits the state that those before it leave. Nothing is planned twice
-    /// once it is applied.
+    /// once it is applied. It only reads its arguments, so it also serves as a preview.
     /// </summary>
-    public static IReadOnlyList<MeshCommand> Plan(MeshState state, MeshReports reports, PlanRules rules, TimeSpan now) =>
-        [.. Explain(state, reports, rules, now).Select(change => change.Command)];
-
-    /// <summary>The same with the reason for each.</summary>
-    public static IReadOnlyList<PlannedChange> Explain(MeshState state, MeshReports reports, PlanRules rules, TimeSpan now)
+    public static PlannedRound Plan(MeshState state, MeshReports reports, PlanRules rules, TimeSpan now)
     {
-        reports.Meet(state, now);
         var plan = new MeshPlan(state, reports, rules, now);
         plan.JudgeServers();
         plan.CountShares();
@@ -28,7 +23,7 @@ internal static class MeshPlanner
         plan.ReshapeRegions();
         plan.NameBackups();
         plan.MoveRegions();
-        return plan.Changes;
+        return plan.Result;
     }
 
     /// <summary>The counters that are newer than the committed ones, so that a leader's death costs the totals little.</summary>

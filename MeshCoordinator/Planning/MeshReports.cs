@@ -60,7 +60,7 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     public SortedSet<string> Handlers { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The replicas that are about to be replaced.</summary>
-    public ReplicaChanges Changes { get; } = new();
+    public ReplicaChanges Changes { get; private set; } = ReplicaChanges.None;
 
     /// <summary>What the programs of the mesh say of each other, by incarnation: a hint beside the heartbeats.</summary>
     public IReadOnlyDictionary<Guid, GossipOpinion> Gossip { get; set; } = new Dictionary<Guid, GossipOpinion>();
@@ -107,11 +107,30 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         }
     }
 
-    /// <summary>Looks who is registered: who has just come is not silent yet.</summary>
-    public void Meet(MeshState state, TimeSpan now)
+    /// <summary>The leader acts on a round that was planned for this state, and is about to propose its commands.</summary>
+    public void Adopt(PlannedRound round, MeshState state, TimeSpan now)
     {
+        Changes = round.Replicas;
+
+        // The silence of a server that has just registered begins now.
         foreach (var (_, server) in state.Servers)
             _metAt.TryAdd(server.Incarnation, now);
+        foreach (var (id, region) in state.Regions)
+        {
+            if (region is { Open: true, Backup: not null })
+                _replicaSince.TryAdd(id, state.Revision);
+        }
+
+        // What the owner has reported so far is about a former replica, even if that is the same server.
+        foreach (var command in round.Commands.OfType<MeshCommand.SetBackup>())
+            _replicaSince.Remove(command.Region);
+    }
+
+    /// <summary>The last round's commands are applied, and so is whatever was proposed before them and ever will be.</summary>
+    public void Committed()
+    {
+        foreach (var change in Changes.All.Where(change => change.IsProposed))
+            Changes = Changes.Without(change);
     }
 
     /// <summary>Forgets incarnations that the mesh does not know any more, and wishes that are long past.</summary>
@@ -167,15 +186,12 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
            select frame with { Server = state.Names[incarnation] },
     ];
 
-    /// <summary>The region gets another replica: what its owner reported so far is about a former one, even if that is the same server.</summary>
-    public void ReplicaChanges(RegionId region) => _replicaSince.Remove(region);
-
     /// <summary>Whether the owner's newest heartbeat is about the region's present replica.</summary>
-    public bool KnowsReplica(RegionRecord region, ulong committedRevision)
-    {
-        _replicaSince.TryAdd(region.Id, committedRevision);
-        return Of(region.Owner.Incarnation)?.AppliedRevision >= _replicaSince[region.Id];
-    }
+    public bool KnowsReplica(RegionRecord region, ulong committedRevision) =>
+        Of(region.Owner.Incarnation)?.AppliedRevision >= _replicaSince.GetValueOrDefault(region.Id, committedRevision);
+
+    /// <summary>False for an incarnation that has registered since the last round and was not heard yet.</summary>
+    public bool HasMet(IncarnationId incarnation) => _metAt.ContainsKey(incarnation) || _servers.ContainsKey(incarnation);
 
     /// <summary>How long an incarnation has been silent while this leader listened.</summary>
     public TimeSpan SilenceOf(IncarnationId incarnation, TimeSpan now)

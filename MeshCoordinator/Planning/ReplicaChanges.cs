@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 
@@ -5,32 +6,25 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 
 /// <summary>
 /// The in-sync replicas that this leader is about to replace (rule T8). They are kept in its memory and sent with heartbeat replies.
+/// Immutable.
 /// </summary>
-internal sealed class ReplicaChanges
+internal sealed class ReplicaChanges(ImmutableSortedDictionary<RegionId, ReplicaChange> changes)
 {
-    private readonly SortedDictionary<RegionId, ReplicaChange> _changes = [];
+    public static readonly ReplicaChanges None = new(ImmutableSortedDictionary<RegionId, ReplicaChange>.Empty);
 
-    public int Count => _changes.Count;
+    public int Count => changes.Count;
 
-    public IEnumerable<ReplicaChange> All => _changes.Values;
+    public IEnumerable<ReplicaChange> All => changes.Values;
 
-    public ReplicaChange? Of(RegionId region) => _changes.GetValueOrDefault(region);
+    public ReplicaChange? Of(RegionId region) => changes.GetValueOrDefault(region);
 
     /// <summary>The changes that a server takes part in.</summary>
     public ReplicaChange[] For(IncarnationId server) =>
-        _changes.Count == 0 ? [] : [.. _changes.Values.Where(change => change.Owner == server || change.Next?.Incarnation == server)];
+        changes.Count == 0 ? [] : [.. changes.Values.Where(change => change.Owner == server || change.Next?.Incarnation == server)];
 
-    public void Begin(RegionRecord region, Holder? next, PlanReason reason, TimeSpan now) =>
-        _changes.Add(region.Id, new ReplicaChange(region.Id, region.Epoch, (ulong)now.Ticks + 1, region.Owner.Incarnation, next, reason));
+    public ReplicaChanges With(ReplicaChange change) => new(changes.SetItem(change.Region, change));
 
-    public void End(ReplicaChange change) => _changes.Remove(change.Region);
-
-    /// <summary>The last round's commands are committed and applied, and so is whatever was proposed before them and ever will be.</summary>
-    public void Committed()
-    {
-        foreach (var change in _changes.Values.Where(change => change.IsProposed).ToArray())
-            End(change);
-    }
+    public ReplicaChanges Without(ReplicaChange change) => new(changes.Remove(change.Region));
 }
 
 /// <param name="Region">The region.</param>
@@ -42,5 +36,5 @@ internal sealed class ReplicaChanges
 internal sealed record ReplicaChange(RegionId Region, ulong Epoch, ulong Id, IncarnationId Owner, Holder? Next, PlanReason Reason)
 {
     /// <summary>The swap may be committed at any time, so the owner must go on waiting for the next replica's acknowledgements.</summary>
-    public bool IsProposed { get; set; }
+    public bool IsProposed { get; init; }
 }

@@ -49,6 +49,14 @@ internal static class Given
             [.. wanted ?? []], [], draining)
         { AppliedRevision = state.Revision };
 
+    /// <summary>The commands of a round that the leader acts on.</summary>
+    public static IReadOnlyList<MeshCommand> Plan(MeshState state, MeshReports reports, PlanRules rules, TimeSpan now)
+    {
+        var round = MeshPlanner.Plan(state, reports, rules, now);
+        reports.Adopt(round, state, now);
+        return [.. round.Commands];
+    }
+
     /// <summary>The report of an owner that has prepared each change of a replica that the leader has begun.</summary>
     public static ServerReport Prepared(ServerReport report, MeshReports leader) => leader.Changes.Count == 0 ? report : report with
     {

@@ -85,7 +85,7 @@ public sealed class MeshPlannerTests
         mesh.Apply(new MeshCommand.Open(moved.Id, moved.Epoch + 1));
         Assert.True(mesh.State.Regions[moved.Id] is { Open: true, BackupSynced: true });
 
-        var plan = MeshPlanner.Plan(mesh.State, mesh.Reports, mesh.Rules, mesh.Now);
+        var plan = Given.Plan(mesh.State, mesh.Reports, mesh.Rules, mesh.Now);
 
         Assert.DoesNotContain(plan, command => command is MeshCommand.Move move && move.Region == moved.Id);
     }
@@ -327,7 +327,7 @@ public sealed class MeshPlannerTests
         reports.Observe(Given.Report(state, Given.Incarnation(0), TimeSpan.Zero));
         reports.SleptUntil(TimeSpan.FromSeconds(30));
 
-        var commands = MeshPlanner.Plan(state, reports, Given.Rules, TimeSpan.FromSeconds(31));
+        var commands = Given.Plan(state, reports, Given.Rules, TimeSpan.FromSeconds(31));
 
         Assert.DoesNotContain(commands, c => c is MeshCommand.SetState);
     }
@@ -419,7 +419,7 @@ public sealed class MeshPlannerTests
         var report = Given.Report(state, Given.Incarnation(0), TimeSpan.Zero);
         reports.Observe(report with { Held = [report.Held[0] with { SyncedBackup = default }] });
 
-        var commands = MeshPlanner.Plan(state, reports, Given.Rules, TimeSpan.FromSeconds(0.1));
+        var commands = Given.Plan(state, reports, Given.Rules, TimeSpan.FromSeconds(0.1));
 
         Assert.Contains(new MeshCommand.SetSynced(Given.Region, 1, Given.Incarnation(1), Synced: false), commands);
     }
@@ -494,13 +494,13 @@ public sealed class MeshPlannerTests
             new MeshCommand.Release(Given.Incarnation(0), [new(Given.Region, 1)], Leaving: false, default),
         ]);
         var reports = new MeshReports(electedAt: TimeSpan.Zero);
-        var taken = state.Apply(MeshPlanner.Plan(state, reports, Given.Rules, TimeSpan.FromSeconds(0.1)));
+        var taken = state.Apply(Given.Plan(state, reports, Given.Rules, TimeSpan.FromSeconds(0.1)));
         Assert.True(taken.Regions[Given.Region] is { Epoch: 2, BackupSynced: true });
         Assert.Equal(Given.Holder(0), taken.Regions[Given.Region].Backup);
 
         var open = taken.Apply(new MeshCommand.Open(Given.Region, 2));
         reports.Observe(Given.Report(open, Given.Incarnation(1), TimeSpan.FromSeconds(0.2)));
-        MeshPlanner.Plan(open, reports, Given.Rules, TimeSpan.FromSeconds(0.2));
+        Given.Plan(open, reports, Given.Rules, TimeSpan.FromSeconds(0.2));
         Assert.Equal(Given.Holder(2), reports.Changes.Of(Given.Region)?.Next);
     }
 
@@ -596,6 +596,6 @@ public sealed class MeshPlannerTests
         var mesh = new PlannedMesh(Given.Servers(5));
         mesh.Settle();
 
-        Assert.Empty(MeshPlanner.Plan(mesh.State, mesh.Reports, Given.Rules, mesh.Now));
+        Assert.Empty(Given.Plan(mesh.State, mesh.Reports, Given.Rules, mesh.Now));
     }
 }

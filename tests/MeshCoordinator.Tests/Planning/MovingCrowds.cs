@@ -65,8 +65,8 @@ internal sealed class MovingCrowds
             _now += Step;
             Walk();
             Hear();
-            Carry(MeshPlanner.Plan(_state, _reports, _rules, _now));
-            _reports.Changes.Committed();
+            Carry(Given.Plan(_state, _reports, _rules, _now));
+            _reports.Committed();
             if (_now > TimeSpan.FromMinutes(10))
                 Measure();
         }

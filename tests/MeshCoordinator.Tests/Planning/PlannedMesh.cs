@@ -50,9 +50,9 @@ internal sealed class PlannedMesh(MeshState state)
             Now += Step;
             Hear();
             Open();
-            foreach (var command in MeshPlanner.Plan(State, Reports, Rules, Now))
+            foreach (var command in Given.Plan(State, Reports, Rules, Now))
                 State = State.Apply(command);
-            Reports.Changes.Committed();
+            Reports.Committed();
             movingMax = Math.Max(movingMax, State.Regions.Values.Count(r => r.Moving));
         }
 

@@ -60,12 +60,12 @@ public sealed class ReplicaChangeTests
             _reports.Observe(report with { Held = [.. report.Held.Select(held => held with { PreparedChange = prepared })] });
         }
 
-        return MeshPlanner.Plan(_state, _reports, _rules, _now);
+        return Given.Plan(_state, _reports, _rules, _now);
     }
 
     private void Commit(IReadOnlyList<MeshCommand> commands)
     {
         _state = _state.Apply(commands);
-        _reports.Changes.Committed();
+        _reports.Committed();
     }
 }

@@ -196,8 +196,8 @@ internal sealed class LeaseStorm(int seed, LeaseRule without = LeaseRule.None)
                     storm.Commit(new MeshCommand.Open(region.Id, region.Epoch));
             }
 
-            storm.Commit(MeshPlanner.Plan(storm._state, _reports, Restless, Now));
-            _reports.Changes.Committed();
+            storm.Commit(Given.Plan(storm._state, _reports, Restless, Now));
+            _reports.Committed();
             Fence();
         }
 
