@@ -50,11 +50,12 @@ internal partial class ServerNode
     /// <summary>Tells the leader which components the database has recorded as given up. Any thread may call it.</summary>
     public void ReportGivenUp(ComponentSet components) => _gameSupport = SupportOf(simulation, components);
 
-    /// <summary>Has a region activated in which a player is about to log in. At the limit, it waits for the gateway's next call.</summary>
+    /// <summary>Has a region activated in which a player is about to log in. At the limit, the oldest such wish ends.</summary>
     public void Want(RegionId region, long now)
     {
-        if (_wantedUntil.Count < WantedMax || _wantedUntil.ContainsKey(region))
-            _wantedUntil[region] = now + WantedFor;
+        _wantedUntil[region] = now + WantedFor;
+        if (_wantedUntil.Count > WantedMax)
+            _wantedUntil.Remove(_wantedUntil.MinBy(wanted => wanted.Value).Key);
     }
 
     private void SendHeartbeat()
@@ -118,6 +119,8 @@ internal partial class ServerNode
         Regions = { (IsTicking ? status.Regions : []).Where(region => !region.IsProvisional).Select(Held) },
         Expected = { (IsTicking ? status.Expected : []).Select(expected => Pair(expected.Region, expected.Epoch)) },
         Wanted = { status.Wanted.Union(_wantedUntil.Keys).Select(region => region.Packed) },
+        WantedForTransfers = { status.WantedForTransfers.Select(region => region.Packed) },
+        WantedForWork = { status.WantedForWork.Select(region => region.Packed) },
         Playing = { status.Playing.Select(player => player.Value) },
     };
 

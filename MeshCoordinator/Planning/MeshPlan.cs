@@ -126,45 +126,6 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         }
     }
 
-    /// <summary>The spawn regions always, others when a server wants them.</summary>
-    public void ActivateRegions()
-    {
-        var settling = _state.Regions.IsEmpty && now - reports.NewestServerAt < rules.SettleFor && now - reports.ElectedAt < PlanRules.SettleMax;
-        if (settling)
-            return;
-
-        foreach (var region in rules.Spawn)
-            Activate(region);
-
-        foreach (var region in reports.WantedSince(now - PlanRules.WishFor, except: _state))
-        {
-            if (_state.Regions.Count >= rules.RegionsMax || IsFull)
-                return;
-
-            Activate(region);
-        }
-    }
-
-    /// <summary>
-    /// Asks for the release of regions that nobody wants, and takes it back where somebody does again. The parts of a split
-    /// region retire when nobody wants any of them, since they may hold too much to merge.
-    /// </summary>
-    public void RetireQuietRegions()
-    {
-        foreach (var (_, region) in _state.Regions)
-        {
-            if (region.Retiring)
-            {
-                if (!region.OwnerGone && IsNeeded(region.Id))
-                    Do(new MeshCommand.Stay(region.Id, region.Epoch), region.Id, PlanReason.Needed);
-            }
-            else if (region is { Open: true, IsAsked: false } && !IsNeeded(region.Id) && reports.Held(region) is { Players: 0 })
-            {
-                ChangeReplica(region, null, PlanReason.Quiet);
-            }
-        }
-    }
-
     /// <summary>Every region with a live owner gets a backup on another ready server that the owner reaches, or none if there is no such server.</summary>
     public void NameBackups()
     {
@@ -194,23 +155,6 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
     // The owner may be releasing already. With another replica, the region would then wait for the target's reserved lease (rule L8).
     private bool MustFinishMove(RegionRecord region) => region.Moving && !CanPrepare(region);
-
-    // If some parts of it have retired, those are activated.
-    private void Activate(RegionId region)
-    {
-        if (_state.Regions.ContainsKey(region))
-            return;
-
-        if (_state.Overlaps(region))
-        {
-            for (var i = 0; i < 8; i++)
-                Activate(region.Child(i));
-        }
-        else if (BestOwner(region, except: default) is { } owner)
-        {
-            Do(new MeshCommand.Activate(region, owner.Server.Incarnation), region, PlanReason.Needed);
-        }
-    }
 
     /// <summary>
     /// Whether the server that holds everything acknowledged is only silent: the in-sync replica, or an owner that was just promoted. Any other server would
@@ -243,9 +187,6 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
         return BestOwner(region.Id, region.Owner.Incarnation) ?? BestOwner(region.Id, except: default);
     }
-
-    private bool IsNeeded(RegionId region) =>
-        reports.UnwantedFor(region.Around(0), now) <= rules.QuietAfter || rules.Spawn.Contains(region.Around(0));
 
     private TimeSpan SilenceOf(IncarnationId server) => reports.HasMet(server) ? reports.SilenceOf(server, now) : TimeSpan.Zero;
 

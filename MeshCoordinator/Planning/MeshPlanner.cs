@@ -15,6 +15,7 @@ internal static class MeshPlanner
         var plan = new MeshPlan(state, reports, rules, now);
         plan.JudgeServers();
         plan.CountShares();
+        plan.MakeRoom();
         plan.ReplaceOwners();
         plan.RecordSyncedBackups();
         plan.FinishReplicaChanges();

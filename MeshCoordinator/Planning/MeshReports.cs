@@ -15,7 +15,6 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     private readonly Dictionary<IncarnationId, TimeSpan> _metAt = [];
     private readonly Dictionary<IncarnationId, (double Strain, double TickMilliseconds)> _averages = [];
     private readonly Dictionary<IncarnationId, TimeSpan> _changedAt = [];
-    private readonly Dictionary<RegionId, TimeSpan> _wanted = [];
     private readonly Dictionary<RegionId, HeardRegion> _regions = [];
 
     // Servers whose newest heartbeat has frames to pass on: usually none.
@@ -47,6 +46,15 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
     /// <summary>Which servers reach the database.</summary>
     public DatabaseContacts Database { get; } = new();
+
+    /// <summary>Regions that players are in or near, or are about to enter.</summary>
+    public WishBook PlayerWishes { get; } = new();
+
+    /// <summary>The other sides of open transfers. A region may be unable to retire without them.</summary>
+    public WishBook TransferWishes { get; } = new();
+
+    /// <summary>Regions with a message or deadline.</summary>
+    public WishBook WorkWishes { get; } = new();
 
     public FaultBook Faults { get; } = new();
 
@@ -97,12 +105,16 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         else
             _relaying.Add(report.Incarnation);
         foreach (var region in report.Wanted)
-            Want(region, report.At);
+            PlayerWishes.Note(region, report.At);
+        foreach (var region in report.WantedForTransfers)
+            TransferWishes.Note(region, report.At);
+        foreach (var region in report.WantedForWork)
+            WorkWishes.Note(region, report.At);
 
         foreach (var held in report.Held)
         {
             if (held.Players > 0)
-                Want(held.Region.Around(0), report.At);
+                PlayerWishes.Note(held.Region, report.At);
             Hear(report.Incarnation, held, report.At);
         }
     }
@@ -124,6 +136,12 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         // What the owner has reported so far is about a former replica, even if that is the same server.
         foreach (var command in round.Commands.OfType<MeshCommand.SetBackup>())
             _replicaSince.Remove(command.Region);
+
+        foreach (var command in round.Commands.OfType<MeshCommand.Deactivate>())
+        {
+            WorkWishes.Forget(command.Region);
+            _regions.Remove(command.Region);
+        }
     }
 
     /// <summary>The last round's commands are applied, and so is whatever was proposed before them and ever will be.</summary>
@@ -158,11 +176,9 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         foreach (var region in _crowdedAt.Keys.Where(region => !Parts(region).Any(state.Regions.ContainsKey)).ToArray())
             _crowdedAt.Remove(region);
 
-        foreach (var (region, at) in _wanted.ToArray())
-        {
-            if (at < oldest && !state.Overlaps(region))
-                _wanted.Remove(region);
-        }
+        PlayerWishes.Trim(state, oldest);
+        TransferWishes.Trim(state, oldest);
+        WorkWishes.Trim(state, oldest);
     }
 
     /// <summary>The newest heartbeat of an incarnation; null if it was not heard yet.</summary>
@@ -262,6 +278,12 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Whether the region has not been divided or united, nor begun, since a moment.</summary>
     public bool HasKeptShapeSince(RegionId region, TimeSpan moment) => !_regions.TryGetValue(region, out var heard) || heard.BeganAt <= moment;
 
+    /// <summary>When this leader first heard of the region; null if it has not yet.</summary>
+    public TimeSpan? BeganAt(RegionId region) => _regions.TryGetValue(region, out var heard) ? heard.BeganAt : null;
+
+    /// <summary>Whether the region was simulated, or was new, at or after a moment.</summary>
+    public bool HasRunSince(RegionId region, TimeSpan moment) => !_regions.TryGetValue(region, out var heard) || heard.RanAt >= moment;
+
     /// <summary>How long the parts of a region have had so few players that they can be united, as far as this leader knows.</summary>
     public TimeSpan CalmFor(RegionId region, TimeSpan now)
     {
@@ -291,13 +313,13 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>How long nobody has wanted a region, as far as this leader knows.</summary>
     public TimeSpan UnwantedFor(RegionId region, TimeSpan now)
     {
-        var wanted = _wanted.GetValueOrDefault(region, TimeSpan.MinValue);
+        var wanted = WantedAt(region);
         return now - (wanted > ListeningSince ? wanted : ListeningSince);
     }
 
-    /// <summary>Regions that were wanted at or after a moment and are not active, in the order of their ids.</summary>
-    public IEnumerable<RegionId> WantedSince(TimeSpan moment, MeshState except) =>
-        _wanted.Where(w => w.Value >= moment && !except.Regions.ContainsKey(w.Key)).Select(w => w.Key).Order();
+    /// <summary>When a region was last wanted for any reason.</summary>
+    public TimeSpan WantedAt(RegionId region) =>
+        new(Math.Max(PlayerWishes.LastOf(region).Ticks, Math.Max(TransferWishes.LastOf(region).Ticks, WorkWishes.LastOf(region).Ticks)));
 
     // Gossip can take seconds to probe a member, so the replicas of its regions know better.
     private bool AnswersOthers(IncarnationId incarnation, TimeSpan now) =>
@@ -311,13 +333,13 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         {
             var beganAt = at - ElectedAt > PlanRules.WishFor ? at : TimeSpan.MinValue;
             if (_regions.Count < MeshLimits.RegionsMax)
-                _regions.Add(held.Region, new HeardRegion(held.Epoch, owner, held.Players, TimeSpan.MinValue, beganAt));
+                _regions.Add(held.Region, new HeardRegion(held.Epoch, owner, held.Players, TimeSpan.MinValue, beganAt, RanAt: at));
             if (held.Region.Level > 0)
                 _crowdedAt[held.Region.Parent] = at;
         }
         else if (held.Epoch == heard.Epoch)
         {
-            _regions[held.Region] = heard with { Players = held.Players };
+            _regions[held.Region] = heard with { Players = held.Players, RanAt = held.IsRunning ? at : heard.RanAt };
         }
         else if (held.Epoch > heard.Epoch)
         {
@@ -335,14 +357,7 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
     private static IEnumerable<RegionId> Parts(RegionId region) => region.Level == RegionId.LevelMax ? [] : Enumerable.Range(0, 8).Select(region.Child);
 
-    private void Want(RegionId region, TimeSpan at)
-    {
-        // Past the bound nothing new is wanted until old wishes are trimmed; what is active already is always in.
-        if (_wanted.Count < MeshLimits.RegionsMax || _wanted.ContainsKey(region))
-            _wanted[region] = at;
-    }
-
     /// <summary>What the owner of the newest epoch said.</summary>
     private readonly record struct HeardRegion(
-        ulong Epoch, IncarnationId Owner, uint Players, TimeSpan MovedAt, TimeSpan BeganAt, TimeSpan? DisplacedAt = null);
+        ulong Epoch, IncarnationId Owner, uint Players, TimeSpan MovedAt, TimeSpan BeganAt, TimeSpan RanAt, TimeSpan? DisplacedAt = null);
 }

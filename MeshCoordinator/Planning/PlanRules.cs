@@ -30,6 +30,9 @@ internal sealed record PlanRules(ImmutableSortedSet<RegionId> Spawn, TimeSpan Qu
     /// <summary>A wish is fresh for this long: at least ten heartbeats.</summary>
     public static readonly TimeSpan WishFor = TimeSpan.FromSeconds(2);
 
+    /// <summary>A busy region without players stays at least this long. That is longer than a deadline wakes it in advance.</summary>
+    public static readonly TimeSpan WakingTurn = TimeSpan.FromSeconds(15);
+
     /// <summary>How busy a server is, is averaged over about this time.</summary>
     public static readonly TimeSpan StrainOver = TimeSpan.FromSeconds(20);
 

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 /// <remarks>
 /// <c>At</c>: When it arrived, by the leader's clock.<br/>
 /// <c>Held</c>: The regions that it asks permission to act for.<br/>
-/// <c>Wanted</c>: The regions that something of its own is near or in.<br/>
+/// <c>Wanted</c>: The regions that its players are in or near, or are about to enter.<br/>
 /// <c>Playing</c>: The players with a client there, and for a moment those that it handed over.<br/>
 /// <c>Draining</c>: It wants to go.
 /// </remarks>
@@ -20,6 +20,12 @@ internal sealed record ServerReport(
 {
     /// <summary>Regions that it asks for as well, since they may be its own by the time of the answer.</summary>
     public ImmutableArray<RegionEpochPair> Expected { get; init; } = [];
+
+    /// <summary>The regions on the other side of its open transfers.</summary>
+    public ImmutableArray<RegionId> WantedForTransfers { get; init; } = [];
+
+    /// <summary>The regions that its messages and deadlines need.</summary>
+    public ImmutableArray<RegionId> WantedForWork { get; init; } = [];
 
     /// <summary>What it shares power or a network with; empty if it did not say.</summary>
     public string Zone { get; init; } = "";
@@ -77,6 +83,7 @@ internal sealed record ServerReport(
     public bool Repeats(ServerReport? before) =>
         before is not null && (Draining, Zone, AppliedRevision, Database) == (before.Draining, before.Zone, before.AppliedRevision, before.Database) &&
         Held.SequenceEqual(before.Held) && Wanted.SequenceEqual(before.Wanted) && Expected.SequenceEqual(before.Expected) &&
+        WantedForTransfers.SequenceEqual(before.WantedForTransfers) && WantedForWork.SequenceEqual(before.WantedForWork) &&
         Unreachable.SequenceEqual(before.Unreachable);
 }
 

@@ -16,14 +16,11 @@ namespace PlanetarySurvival.MeshCoordinator.Registration;
 /// <summary>Reads requests that are not trusted. What is malformed is refused with <see cref="StatusCode.InvalidArgument"/>, naming the field.</summary>
 internal static class MeshRequests
 {
-    /// <summary>Regions in one heartbeat or release.</summary>
-    private const int RegionsMax = MeshLimits.ItemsPerCommandMax;
+    /// <summary>Regions in one list of a request. After failovers, one server may own the whole map.</summary>
+    private const int RegionsMax = MeshLimits.RegionsMax;
 
     /// <summary>Overfull regions that one release divides. The others are opened and released again.</summary>
     private const int OverfullMax = 8;
-
-    /// <summary>Wishes in one heartbeat that are read; a server has few, and the rest is asked again.</summary>
-    private const int WantedMax = 256;
 
     /// <summary>Players in one heartbeat that are counted.</summary>
     private const int PlayersMax = 10_000;
@@ -73,11 +70,13 @@ internal static class MeshRequests
             Refuse<bool>($"A heartbeat may list at most {RegionsMax} regions.");
 
         var held = request.Regions.Select(Held).ToImmutableArray();
-        var wanted = request.Wanted.Take(WantedMax).Select(Region).Where(IsWhole).ToImmutableArray();
+        var wanted = Wishes(request.Wanted);
         return new ServerReport(
             incarnation, now, Load(request.Load), Counters(request.Counters), held, wanted, [.. request.Playing.Take(PlayersMax)], request.Draining)
         {
             Expected = Pairs(request.Expected),
+            WantedForTransfers = Wishes(request.WantedForTransfers),
+            WantedForWork = Wishes(request.WantedForWork),
             AppliedRevision = request.AppliedRevision,
             Lease = request.LeaseMilliseconds == 0 ? LeaseRules.LeaseMax
                 : request.LeaseMilliseconds <= LeaseRules.LeaseMax.TotalMilliseconds ? TimeSpan.FromMilliseconds(request.LeaseMilliseconds)
@@ -107,10 +106,11 @@ internal static class MeshRequests
             Zone = Encoding.UTF8.GetByteCount(request.Zone) <= MeshLimits.NameBytesMax ? request.Zone
                 : Refuse<string>($"The zone name is longer than {MeshLimits.NameBytesMax} bytes."),
         };
-
-        // Regions begin whole: a wish for a part is no wish.
-        static bool IsWhole(RegionId region) => region.Level == 0;
     }
+
+    // Regions begin whole: a wish for a part is no wish.
+    private static ImmutableArray<RegionId> Wishes(IEnumerable<ulong> regions) =>
+        [.. regions.Take(RegionsMax).Select(Region).Where(region => region.Level == 0)];
 
     private static ImmutableArray<RegionEpochPair> Pairs(IReadOnlyCollection<Wire.RegionEpoch> regions)
     {
@@ -125,10 +125,12 @@ internal static class MeshRequests
     public static IReadOnlyList<MeshCommand> Release(Wire.ReleaseRequest request, IncarnationId incarnation)
     {
         var overfull = Pairs([.. request.Regions.Where(r => r.Overfull).Take(OverfullMax)]).RemoveAll(pair => pair.Region.Level == RegionId.LevelMax);
+        var chunks = Pairs(request.Regions).Chunk(MeshLimits.ItemsPerCommandMax).DefaultIfEmpty([]).ToArray();
+        var counters = Counters(request.Counters);
         MeshCommand[] release =
         [
             .. overfull.Select(pair => new MeshCommand.Retire(pair.Region, pair.Epoch)),
-            new MeshCommand.Release(incarnation, Pairs(request.Regions), request.Leaving, Counters(request.Counters)),
+            .. chunks.Select(chunk => new MeshCommand.Release(incarnation, [.. chunk], request.Leaving && chunk == chunks[^1], counters)),
             .. overfull.Select(pair => new MeshCommand.Deactivate(pair.Region, pair.Epoch)),
             .. overfull.SelectMany(pair => Enumerable.Range(0, 8).Select(i => new MeshCommand.Activate(pair.Region.Child(i), incarnation))),
         ];

@@ -36,6 +36,6 @@ internal static class RegistrationSetup
         app.MapGrpcService<MeshCoordinatorService>();
     }
 
-    /// <summary>A heartbeat with every region that a server may name is far smaller.</summary>
-    private const int RequestBytesMax = 256 * 1024;
+    /// <summary>A heartbeat that holds, expects and wants every region of the largest map fits.</summary>
+    public const int RequestBytesMax = 4 * 1024 * 1024;
 }

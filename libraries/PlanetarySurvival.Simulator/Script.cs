@@ -15,8 +15,8 @@ internal class Script(bool hasDisks, TerrainOptions terrain)
 {
     public const long TickLength = Timeline.Second / ProtocolLimits.TickRate;
 
-    /// <summary>Eight regions meet at its pole.</summary>
-    public Planet Planet { get; } = new(7, 8000);
+    /// <summary>Eight regions meet at the pole of the usual one.</summary>
+    public Planet Planet { get; init; } = new(7, 8000);
 
     public TerrainOptions Terrain => terrain;
 

@@ -14,6 +14,10 @@ internal sealed class Destinations(ServerWorld world)
     private const int PlayersMax = 256;
     private const uint KeptTicks = 2 * ProtocolLimits.TickRate;
 
+    /// <summary>Beyond <see cref="CellsMax"/>, a region may still want so many, so that one sender holds up no other.</summary>
+    private const int CellsPerRegionMin = 4;
+
+    private readonly Dictionary<RegionId, int> _cellCounts = [];
     private readonly Dictionary<PlayerId, (WorldPosition? Place, uint Tick)> _located = [];
 
     /// <summary>The cells that are wanted, each with the region that wants it and the last tick in which it did.</summary>
@@ -34,8 +38,15 @@ internal sealed class Destinations(ServerWorld world)
 
     public void Want(WorldPosition place, OwnedRegion from)
     {
-        if (RegionId.At(place, RegionId.LevelMax) is { IsNone: false } cell && (Cells.Count < CellsMax || Cells.ContainsKey(cell)))
-            Cells[cell] = (from.Id, world.Tick);
+        var cell = RegionId.At(place, RegionId.LevelMax);
+        var count = _cellCounts.GetValueOrDefault(from.Id);
+        var isNew = !Cells.ContainsKey(cell);
+        if (cell.IsNone || (isNew && Cells.Count >= CellsMax && count >= CellsPerRegionMin))
+            return;
+
+        Cells[cell] = (from.Id, world.Tick);
+        if (isNew)
+            _cellCounts[from.Id] = count + 1;
     }
 
     /// <summary>Where a player was last saved; null if never. False until the database has answered.</summary>
@@ -59,10 +70,13 @@ internal sealed class Destinations(ServerWorld world)
 
     public void ForgetOld()
     {
+        _cellCounts.Clear();
         foreach (var (cell, wish) in Cells)
         {
             if (world.Tick - wish.Tick > KeptTicks)
                 Cells.Remove(cell);
+            else
+                _cellCounts[wish.From] = _cellCounts.GetValueOrDefault(wish.From) + 1;
         }
 
         foreach (var (player, known) in _located)

@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Simulation.Status;
 /// <param name="Players">Players that this server acts for and whose clients prove to see snapshots.</param>
 /// <param name="Entities">Players that this server simulates, with or without a client. Those who play on elsewhere do not count.</param>
 /// <param name="Regions">Regions to ask permission for.</param>
-/// <param name="Wanted">Regions that something is near or in.</param>
+/// <param name="Wanted">Regions that players are in or near.</param>
 /// <param name="Playing">Players with a client, and for a moment those that were handed over to another server.</param>
 /// <param name="Transfers">Players that arrived from another process and were then seen.</param>
 /// <param name="Disconnects">Sessions that were lost.</param>
@@ -32,6 +32,12 @@ public sealed record SimulationStatus(
 
     /// <summary>Regions that will be ours in a moment, as far as can be told, and the epochs that they will have: permission is asked for beforehand.</summary>
     public IReadOnlyList<(RegionId Region, ulong Epoch)> Expected { get; init; } = [];
+
+    /// <summary>The regions on the other side of open transfers.</summary>
+    internal IReadOnlyList<RegionId> WantedForTransfers { get; init; } = [];
+
+    /// <summary>Regions that messages and deadlines need.</summary>
+    internal IReadOnlyList<RegionId> WantedForWork { get; init; } = [];
 
     /// <summary>Servers that this one cannot replicate to.</summary>
     public IReadOnlyList<string> Unreachable { get; init; } = [];

@@ -87,19 +87,19 @@ internal sealed class StatusBoard(
                     IsProvisional = region.View.IsProvisional,
                     Contents = (region.Entities.DropCount, region.Entities.StructureCount, region.Entities.Game.Weight),
                 });
-                WantCounterparts(region, draft.Wanted);
+                WantCounterparts(region, draft.WantedForTransfers);
                 if (region.Entities.Game.Dormant.NextDueAt < soon)
-                    draft.Wanted.Add(region.Id.Around(0));
+                    draft.WantedForWork.Add(region.Id.Around(0));
             }
         }
 
         foreach (var region in deadlines.Wanted)
-            draft.Wanted.Add(region);
+            draft.WantedForWork.Add(region);
         world.Destinations.ForgetOld();
         foreach (var (cell, (from, _)) in world.Destinations.Cells)
         {
-            draft.Wanted.Add(cell.Around(0));
-            draft.Wanted.Add(from.Around(0));
+            draft.WantedForWork.Add(cell.Around(0));
+            draft.WantedForWork.Add(from.Around(0));
         }
 
         IsRegionExpected = ExpectsRegion();

@@ -18,6 +18,10 @@ internal sealed class StatusDraft
 
     public HashSet<RegionId> Wanted { get; } = [];
 
+    public HashSet<RegionId> WantedForTransfers { get; } = [];
+
+    public HashSet<RegionId> WantedForWork { get; } = [];
+
     public HashSet<string> Links { get; } = new(StringComparer.Ordinal);
 
     public List<PlayerId> Playing { get; } = [];
@@ -46,6 +50,8 @@ internal sealed class StatusDraft
     {
         Regions.Clear();
         Wanted.Clear();
+        WantedForTransfers.Clear();
+        WantedForWork.Clear();
         Links.Clear();
         Playing.Clear();
         Present.Clear();
@@ -63,6 +69,8 @@ internal sealed class StatusDraft
         Sequence = Sequence,
         ExpectsRegion = Counts.ExpectsRegion,
         Expected = Expected,
+        WantedForTransfers = [.. WantedForTransfers],
+        WantedForWork = [.. WantedForWork],
         Unreachable = Unreachable,
         SilentOwners = SilentOwners,
         IsolatedLogins = IsolatedLogins,

@@ -44,7 +44,8 @@ internal static class Given
             incarnation, at, new ReportedLoad(players, 1, 0.5, 100), default,
             [
                 .. state.Regions.Values.Where(r => r.Owner.Incarnation == incarnation).Select(r => new HeldReport(
-                    r.Id, r.Epoch, playersIn?.Invoke(r) ?? 0, r.Open ? r.Backup?.Incarnation ?? default : default)),
+                    r.Id, r.Epoch, playersIn?.Invoke(r) ?? 0, r.Open ? r.Backup?.Incarnation ?? default : default)
+                { IsRunning = r.Open }),
             ],
             [.. wanted ?? []], [], draining)
         { AppliedRevision = state.Revision };

@@ -27,6 +27,12 @@ internal sealed class PlannedMesh(MeshState state)
 
     public HashSet<RegionId> Wanted { get; } = [];
 
+    /// <summary>Regions that are wanted without a player.</summary>
+    public HashSet<RegionId> Work { get; } = [];
+
+    /// <summary>Regions that their owners neither run nor release.</summary>
+    public HashSet<RegionId> Closed { get; } = [];
+
     public Dictionary<RegionId, int> Players { get; } = [];
 
     public Func<ServerRecord, string> ZoneOf { get; init; } = _ => "";
@@ -73,8 +79,14 @@ internal sealed class PlannedMesh(MeshState state)
             var report = Given.Report(
                 State, server.Incarnation, Now, (uint)players, Wanted, Draining.Contains(server.Incarnation),
                 r => (uint)PlayersIn(r.Id));
+            report = report with
+            {
+                Held = [.. report.Held.Select(held => held with { IsRunning = held.IsRunning && !Closed.Contains(held.Region) })],
+                WantedForWork = [.. Work],
+            };
             Reports.Observe(Given.Prepared(report, Reports) with { Zone = ZoneOf(server), Load = LoadOf?.Invoke(server) ?? report.Load });
-            foreach (var region in State.Regions.Values.Where(r => r.Owner == server.Holder && (r.Moving || r.Retiring) && !r.OwnerGone).ToArray())
+            var leaving = State.Regions.Values.Where(r => r.Owner == server.Holder && (r.Moving || r.Retiring) && !r.OwnerGone);
+            foreach (var region in leaving.Where(r => !Closed.Contains(r.Id)))
                 Apply(new MeshCommand.Release(server.Incarnation, [new(region.Id, region.Epoch)], Leaving: false, default));
             foreach (var region in State.Regions.Values.Where(r => r.Owner == server.Holder && (r.Dividing || r.Uniting) && !r.OwnerGone).ToArray())
             {

@@ -37,7 +37,7 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
         Assert.Equal(StatusCode.InvalidArgument, malformed.StatusCode);
 
         var tooLarge = await Assert.ThrowsAsync<RpcException>(
-            async () => await cluster.Client(leader).HeartbeatAsync(new() { Server = new string('x', 1_000_000) }));
+            async () => await cluster.Client(leader).HeartbeatAsync(new() { Server = new string('x', 5_000_000) }));
         Assert.Equal(StatusCode.ResourceExhausted, tooLarge.StatusCode);
         Assert.NotNull(await cluster.TryGetMapAsync(leader));
     }

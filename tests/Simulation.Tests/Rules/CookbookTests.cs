@@ -42,7 +42,7 @@ public sealed class CookbookTests
         var player = rig.Join(GameRig.Beside(2030, 30));
 
         Assert.Equal(ActionRefusal.TooSoon, Dig(player, 2032, 30));
-        Assert.Contains(RegionId.At(GameRig.Beside(2100, 30)), rig.Owner.Status.Wanted);
+        Assert.Contains(RegionId.At(GameRig.Beside(2100, 30)), rig.Owner.Status.WantedForWork);
 
         var off = LeaderAdvice.None with { Isolations = [new(default, default, "BeforeAction Protect", "off", false)] };
         rig.Owner.MapChanged(rig.Owner.World.Map.With(off));

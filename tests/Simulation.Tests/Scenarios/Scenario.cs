@@ -19,11 +19,12 @@ internal sealed partial class Scenario : Script
 
     public Scenario(
         int servers, int seed, bool hasDisks = false, int? editedChunksKept = null, SimulationOptions? options = null,
-        PlanningOptions? planning = null, MeshSimulator? game = null)
+        PlanningOptions? planning = null, MeshSimulator? game = null, Planet? planet = null)
         : base(hasDisks, editedChunksKept is { } kept ? new TerrainOptions { EditedChunksKept = kept } : new TerrainOptions())
     {
         Options = options ?? Options;
         Planning = planning ?? Planning;
+        Planet = planet ?? Planet;
         _mesh = new WholeMesh(seed, servers: 0, lease: TimeSpan.FromSeconds(3), script: this, game: game);
         _mesh.RunFor(100 * Timeline.Millisecond);
         _beganAt = _mesh.Time.Now;
@@ -34,7 +35,8 @@ internal sealed partial class Scenario : Script
             Start($"game-server-{i}");
 
         Holder[] holders = [.. Servers.Values.Select(server => new Holder(server.Name, new IncarnationId(server.Incarnation)))];
-        var regions = from x in new[] { -1, 0 } from y in new[] { 3, 4 } from z in new[] { -1, 0 } select new RegionId(0, x, y, z);
+        var top = Planet.RadiusMetres / 2000;
+        var regions = from x in new[] { -1, 0 } from y in new[] { top - 1, top } from z in new[] { -1, 0 } select new RegionId(0, x, y, z);
         _mesh.Log.Impose(
         [
             new MeshCommand.PauseBalancing(true),
