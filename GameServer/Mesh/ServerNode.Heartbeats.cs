@@ -105,6 +105,9 @@ internal partial class ServerNode
         GameSupport = _gameSupport,
         TickingMilliseconds = _lostTime.TickingMilliseconds,
         LostMilliseconds = _lostTime.LostMilliseconds,
+        CostlyMilliseconds = _lostTime.CostlyMilliseconds,
+        CostlyRegion = _lostTime.CostlyRegion,
+        CostlyPlayer = _lostTime.CostlyPlayer,
         Exclusion = _exclusion,
         IsolatedLogins =
         {

@@ -25,10 +25,12 @@ internal partial class ServerNode
     private bool IsTicking => _now - Volatile.Read(ref _tickedAt) < TickSilenceMax;
 
     /// <summary>Called by the tick thread after each tick. True if the host should <see cref="Step"/> at once.</summary>
-    public bool Ticked(long now)
+    /// <param name="now">The lease clock.</param>
+    /// <param name="processorTime">The microseconds that the process has computed for since its start.</param>
+    public bool Ticked(long now, long processorTime)
     {
         Volatile.Write(ref _tickedAt, now);
-        _lostTime.Add(simulation.World.Now, now);
+        _lostTime.Add(simulation.World.Now, now, processorTime, simulation.World.Trail.TakeCost());
         return simulation.ExpectsRegion || !releases.IsEmpty;
     }
 

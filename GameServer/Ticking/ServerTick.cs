@@ -47,7 +47,7 @@ internal sealed class ServerTick(
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);
         HandOut();
         watch.Check();
-        if (node.Ticked(MonotonicClock.NowMicroseconds))
+        if (node.Ticked(MonotonicClock.NowMicroseconds, (long)Environment.CpuUsage.TotalTime.TotalMicroseconds))
             mesh.StepDue.Set();
     }
 

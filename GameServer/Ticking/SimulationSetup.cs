@@ -36,6 +36,7 @@ internal static class SimulationSetup
                 Stopwatch = () => MonotonicClock.NowMicroseconds,
                 SnapshotWorkers = services.GetRequiredService<SnapshotThreads>(),
             };
+            simulation.World.Trail.Stopwatch = simulation.Stopwatch;
             if (simulation.HandlerTimes is { } times)
                 services.GetRequiredService<ServerMetrics>().Handlers = (game!.Handlers, times);
             return simulation;

@@ -50,6 +50,12 @@ internal sealed partial class HealingLog
                 case HealingAction.TrialFailed or HealingAction.TrialInconclusive:
                     Log.TrialFailed(_logger, decision.Subject, decision.Pause.TotalSeconds, decision.Evidence);
                     break;
+                case HealingAction.CostSuspected:
+                    Log.CostSuspected(_logger, decision.Subject, decision.Evidence);
+                    break;
+                case HealingAction.CostConfirmed:
+                    Log.CostConfirmed(_logger, decision.Subject, decision.Evidence);
+                    break;
             }
         }
     }
@@ -75,5 +81,11 @@ internal sealed partial class HealingLog
 
         [LoggerMessage(3154, LogLevel.Warning, "The {Subject} stays isolated for at least {Seconds:0} s more. {Evidence}")]
         public static partial void TrialFailed(ILogger logger, string subject, double seconds, string evidence);
+
+        [LoggerMessage(3161, LogLevel.Information, "The {Subject} may be costly; another server will show that. {Evidence}")]
+        public static partial void CostSuspected(ILogger logger, string subject, string evidence);
+
+        [LoggerMessage(3162, LogLevel.Warning, "The {Subject} is costly on any server, so other regions avoid it. {Evidence}")]
+        public static partial void CostConfirmed(ILogger logger, string subject, string evidence);
     }
 }

@@ -12,6 +12,7 @@ internal sealed partial class MeshPlan
     public void MoveRegions()
     {
         FindMovable();
+        TestCostlyRegions();
         foreach (var server in _shares.Values)
         {
             if (server is { IsDraining: true, Movable: { } regions })
@@ -48,7 +49,7 @@ internal sealed partial class MeshPlan
             if (region is { Open: true, Moving: false, OwnerGone: false } && reports.IsHeard(region) && change is null)
             {
                 if (!region.Retiring && !reports.RegionsOnTrial.Contains(region.Id) &&
-                    (owner is { IsDraining: true } || !IsReshaped(region)))
+                    (owner is { IsHealthy: false } || !(IsReshaped(region) || reports.CostlyRegions.ContainsKey(region.Id))))
                     owner?.Movable?.Add(region);
                 continue;
             }
@@ -64,13 +65,26 @@ internal sealed partial class MeshPlan
         }
     }
 
+    /// <summary>A costly region goes to its replica once, to show whether the delay follows it or is the machine's (rule F9).</summary>
+    private void TestCostlyRegions()
+    {
+        foreach (var (id, _) in reports.CostlyRegions.Where(costly => !costly.Value && !reports.RegionsOnTrial.Contains(costly.Key)))
+        {
+            // One that has changed its owner in this round is not heard yet.
+            if (_state.Regions.GetValueOrDefault(id) is { Open: true, OwnerGone: false, IsAsked: false, BackupSynced: true } region &&
+                reports.IsHeard(region) && ShareOf(region.Owner) is { } owner && ShareOf(region.Backup) is { IsReady: true } replica)
+                Move(region, owner, replica, PlanReason.Costly);
+        }
+    }
+
     // Those with few players first, while the backups of the others are brought up to date.
     private void Drain(ServerShare server, List<RegionRecord> regions)
     {
+        var reason = server.IsExcluded ? PlanReason.Excluded : server.IsHealthy ? PlanReason.Costly : PlanReason.Drain;
         foreach (var region in regions.OrderBy(region => reports.PlayersIn(region.Id)))
         {
             if (server.Moves < PlanRules.DrainingMovesMax && region.BackupSynced && ShareOf(region.Backup) is { IsReady: true } backup)
-                Move(region, server, backup, server.IsExcluded ? PlanReason.Excluded : PlanReason.Drain);
+                Move(region, server, backup, reason);
         }
     }
 

@@ -47,9 +47,9 @@ internal sealed partial class MeshPlan
         static double Load(ServerShare share) => share.Load + share.StandbyLoad;
     }
 
-    /// <summary>A replica on an excluded server is better than none.</summary>
+    /// <summary>A replica on a server that is excluded or set aside is better than none.</summary>
     private ServerShare? ExcludedBackup(RegionRecord region) => _shares.Values.FirstOrDefault(share =>
-        share is { IsExcluded: true, Server: { State: ServerState.Ready, Leaving: false } } && share.Server.Name != region.Owner.Server &&
+        share is { IsReady: false, Server: { State: ServerState.Ready, Leaving: false } } && share.Server.Name != region.Owner.Server &&
         reports.AreConnected(region.Owner, share.Server.Holder));
 
     /// <summary>By their size; of equals the first by name.</summary>

@@ -24,7 +24,7 @@ internal sealed partial class MeshPlan
 
         foreach (var (id, region) in _state.Regions)
         {
-            if (region.Dividing && !region.OwnerGone && ShareOf(region.Owner) is not { IsReady: true })
+            if (region.Dividing && !region.OwnerGone && ShareOf(region.Owner) is not { IsHealthy: true })
                 Do(new MeshCommand.Stay(id, region.Epoch), id, PlanReason.Drain);
             else if (IsCrowded(region) && !IsChanging(region))
                 Do(new MeshCommand.Divide(id, region.Epoch), id, PlanReason.Crowded);
@@ -56,13 +56,14 @@ internal sealed partial class MeshPlan
         var isBuiltUp = players > 0 && ContentsOf(region).Structures >= StructuresToSplit;
         if ((players < 2 && !isBuiltUp) || region.Id.Level == RegionId.LevelMax ||
             region is not { Open: true, BackupSynced: true, IsAsked: false } ||
-            ShareOf(region.Owner) is not { IsReady: true } owner || _state.Regions.Count + 7 > rules.RegionsMax)
+            ShareOf(region.Owner) is not { IsHealthy: true } owner || _state.Regions.Count + 7 > rules.RegionsMax)
             return false;
 
         var isSlow = reports.TickMillisecondsOf(owner.Server.Incarnation) > PlanRules.TickMillisecondsMax && IsStrainKnown(owner) &&
             _state.Regions.Values.All(other => other.Owner != region.Owner || reports.PlayersIn(other.Id) <= players) &&
             _shares.Values.Any(share => share.IsReady && IsCalm(share.Server.Holder));
-        return (players > rules.PlayersPerRegionMax || isSlow || isBuiltUp) && HasRested(region.Id);
+        var isCostly = reports.CostlyRegions.GetValueOrDefault(region.Id);
+        return (players > rules.PlayersPerRegionMax || isSlow || isBuiltUp || isCostly) && HasRested(region.Id);
     }
 
     private bool HasRested(RegionId region) =>
@@ -73,7 +74,8 @@ internal sealed partial class MeshPlan
     {
         var isCalm = reports.CalmFor(region, now) > rules.RestFor && parts.All(part => part is { Dividing: false, Retiring: false } && IsCalm(part.Owner));
         isCalm = isCalm && IsNeeded(region) && FitOneRegion(parts) && reports.HasKeptShapeSince(parts[0].Id, now - rules.RestFor) &&
-            !reports.Faults.Isolations(_state).Any(isolation => isolation.Covers(region));
+            !reports.Faults.Isolations(_state).Any(isolation => isolation.Covers(region)) &&
+            !parts.Any(part => reports.CostlyRegions.ContainsKey(part.Id));
         if (parts.Any(part => part.Uniting))
         {
             foreach (var part in parts.Where(part => part is { Uniting: true, OwnerGone: false } && !(isCalm && parts.All(other => other.Uniting))))

@@ -69,6 +69,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             {
                 IsExcluded = until > now,
                 IsOnProbation = until <= now,
+                IsSetAside = reports.SetAside.Contains(server.Name),
             });
         }
 

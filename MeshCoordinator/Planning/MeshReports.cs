@@ -64,6 +64,12 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>They stay where they are, although their servers are emptied.</summary>
     public HashSet<RegionId> RegionsOnTrial { get; } = [];
 
+    /// <summary>The regions that cost their owners ticks (rule F9), each with whether that delay has followed it there.</summary>
+    public Dictionary<RegionId, bool> CostlyRegions { get; } = [];
+
+    /// <summary>The names of the servers that are emptied of all but their costly regions.</summary>
+    public HashSet<string> SetAside { get; } = [];
+
     /// <summary>The names of the handlers in the games of the servers.</summary>
     public SortedSet<string> Handlers { get; } = new(StringComparer.Ordinal);
 

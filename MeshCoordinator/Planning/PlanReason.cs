@@ -53,4 +53,7 @@ internal enum PlanReason
 
     /// <summary>The server crashes, flaps or is slow, or is emptied for a trial.</summary>
     Excluded,
+
+    /// <summary>The region, or another one of its server, keeps holding up the ticks.</summary>
+    Costly,
 }

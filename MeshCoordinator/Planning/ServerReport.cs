@@ -73,6 +73,9 @@ internal sealed record ServerReport(
     /// <summary>Of that, the time for which it left ticks out although it had little to do.</summary>
     public TimeSpan Lost { get; init; }
 
+    /// <summary>The time for which it left ticks out because long ones computed for regions, and where the last of those did.</summary>
+    public (TimeSpan Total, RegionId Region, PlayerId Player) Costly { get; init; }
+
     /// <summary>What a leader last told it.</summary>
     public Exclusion? Exclusion { get; init; }
 

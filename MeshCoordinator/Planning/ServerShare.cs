@@ -42,11 +42,17 @@ internal sealed class ServerShare(ServerRecord server, string zone, double strai
     /// <summary>Whether it gets no more regions once it has players.</summary>
     public bool IsOnProbation { get; init; }
 
+    /// <summary>Whether all but its costly regions move away (rule F9).</summary>
+    public bool IsSetAside { get; init; }
+
+    /// <summary>Whether nothing is wrong with it, and it does not want to go.</summary>
+    public bool IsHealthy => Server is { State: ServerState.Ready, Leaving: false } && !IsExcluded;
+
     /// <summary>Whether it may be given regions.</summary>
-    public bool IsReady => Server is { State: ServerState.Ready, Leaving: false } && !IsExcluded;
+    public bool IsReady => IsHealthy && !IsSetAside;
 
     /// <summary>Whether it is to be emptied.</summary>
-    public bool IsDraining => !Server.Leaving && (Server.State == ServerState.Draining || IsExcluded);
+    public bool IsDraining => !Server.Leaving && (Server.State == ServerState.Draining || IsExcluded || IsSetAside);
 
     /// <summary>Whether it has as many regions as it wants.</summary>
     public bool IsFull => (Server.RegionsMax > 0 && Regions >= Server.RegionsMax) || (IsOnProbation && Players > 0);

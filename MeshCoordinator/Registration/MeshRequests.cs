@@ -90,6 +90,8 @@ internal static class MeshRequests
                 : default,
             Ticking = Duration(request.TickingMilliseconds),
             Lost = Duration(request.LostMilliseconds),
+            Costly = request.CostlyRegion == 0 ? default
+                : (Duration(request.CostlyMilliseconds), Region(request.CostlyRegion), new(request.CostlyPlayer)),
             Exclusion = request.Exclusion is { } kept && Enum.IsDefined((ExclusionReason)kept.Reason)
                 ? new((ExclusionReason)kept.Reason, MeshFields.Shortened(kept.Evidence), (int)Math.Clamp(kept.Strikes, 1, 1000),
                     now + Duration(kept.MillisecondsLeft))

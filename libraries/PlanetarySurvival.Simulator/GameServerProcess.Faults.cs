@@ -8,11 +8,15 @@ internal sealed partial class GameServerProcess
 {
     private long _tickResumesAt;
     private long _tickedAt;
+    private bool _isComputing;
 
-    public bool IsTicking => Time.Now >= _tickResumesAt;
+    // The total of Script.CostOf. All other work takes no time.
+    private long _computed;
+
+    public bool IsTicking => Time.Now >= _tickResumesAt && !_isComputing;
 
     /// <summary>Whether its tick stands still, or has not run since it did.</summary>
-    public bool HasSkippedTick => _tickedAt < _tickResumesAt;
+    public bool HasSkippedTick => _tickedAt < _tickResumesAt || _isComputing;
 
     /// <summary>Whether a tick has ended half way.</summary>
     public bool IsPoisoned => _tickResumesAt == long.MaxValue;
@@ -32,6 +36,30 @@ internal sealed partial class GameServerProcess
     {
         Time.Tell($"the tick of {Name} stands still for {microseconds / 1000} ms");
         _tickResumesAt = Math.Max(_tickResumesAt, Time.Now + microseconds);
+    }
+
+    private void Visit()
+    {
+        (Bug ?? _mesh.Poison)?.Check(World);
+        if (_mesh.Script is { CostOf: { } costOf } && World.Trail.Place is { Stage: > 0, Region: > 0 } place)
+            _computed += costOf(this, place);
+    }
+
+    private void EndTickAfter(long microseconds, Action end)
+    {
+        if (microseconds == 0)
+        {
+            Do(end);
+            return;
+        }
+
+        _isComputing = true;
+        Later(microseconds, () =>
+        {
+            _isComputing = false;
+            _tickResumesAt = Math.Max(_tickResumesAt, Time.Now);
+            end();
+        });
     }
 
     private bool TryStep(long now)

@@ -48,7 +48,8 @@ internal sealed partial class GameServerProcess : Process
         _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases, MeshTime);
         Bug = mesh.BadBuilds.GetValueOrDefault(name);
         _node.Build = Bug is null ? "good" : "bad";
-        World.Trail.Moved = () => (Bug ?? mesh.Poison)?.Check(World);
+        World.Trail.Moved = Visit;
+        World.Trail.Stopwatch = () => _computed;
         World.OutcomeUnknown = mesh.Answers.OutcomeUnknown;
         _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
@@ -206,7 +207,7 @@ internal sealed partial class GameServerProcess : Process
     private void Tick(long now)
     {
         _tickedAt = Time.Now;
-        var began = ServerUsage.Clock;
+        var (began, computed) = (ServerUsage.Clock, _computed);
         Drain(_fromPeers);
         _inbox.DrainInto(_simulation);
         Drain(_arrived);
@@ -231,10 +232,10 @@ internal sealed partial class GameServerProcess : Process
             StopsInTickFor = 0;
         }
 
-        Do(() =>
+        EndTickAfter(_computed - computed, () =>
         {
             HandOut();
-            if (IsAlive && _node.Ticked(Clock))
+            if (IsAlive && _node.Ticked(Clock, _computed))
                 StepNode();
         });
     }

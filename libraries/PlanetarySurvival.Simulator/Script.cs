@@ -20,6 +20,9 @@ internal class Script(bool hasDisks, TerrainOptions terrain)
 
     public TerrainOptions Terrain => terrain;
 
+    /// <summary>The microseconds for which a server's tick computes when it comes to a region or player.</summary>
+    public Func<GameServerProcess, TickPlace, long>? CostOf { get; set; }
+
     public SimulationOptions Options { get; init; } = new();
 
     public PlanningOptions Planning { get; init; } = new() { SettleFor = TimeSpan.FromMilliseconds(300) };

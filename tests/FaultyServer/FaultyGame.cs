@@ -26,6 +26,9 @@ internal sealed class FaultyGame : IGame
 
         /// <summary>Leaves an entity that aborts its servers.</summary>
         Mine,
+
+        /// <summary>Computes for 0.4 s, within the budget of steps.</summary>
+        Costly,
     }
 
     private static void HangIfBadBuild()
@@ -56,6 +59,8 @@ internal sealed class FaultyGame : IGame
             Abort();
         if (action.Bug == Bug.Mine)
             c.Spawn("mine", c.Self.Place);
+        for (var end = Environment.TickCount64 + 400; action.Bug == Bug.Costly && Environment.TickCount64 < end;)
+            Thread.SpinWait(10_000);
         c.Give("brick", 1);
     }
 

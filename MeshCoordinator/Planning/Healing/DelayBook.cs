@@ -23,7 +23,8 @@ internal sealed class DelayBook(TimeSpan warmAfter)
     private readonly Dictionary<string, History> _servers = [];
     private long _second;
 
-    public void Hear(string name, ServerReport report)
+    /// <summary>Takes in a heartbeat. The time that it has lost in regions counts only if the cost book does not accept it.</summary>
+    public void Hear(string name, ServerReport report, CostBook costs)
     {
         var history = _servers.GetValueOrDefault(name);
         if (history?.Incarnation != report.Incarnation)
@@ -31,10 +32,14 @@ internal sealed class DelayBook(TimeSpan warmAfter)
 
         // A silence has been counted already when the ticks that it cost are reported.
         var lost = report.Lost - history.Lost ?? TimeSpan.Zero;
+        var costly = report.Costly.Total - history.Costly ?? TimeSpan.Zero;
         history.Lost = report.Lost;
+        history.Costly = report.Costly.Total;
         history.IsStopping = report.Draining;
         history.IsWarm = report.Ticking >= warmAfter;
         history.WasWarm |= history.IsWarm;
+        if (history.IsWarm && costly > TimeSpan.Zero && !costs.Charge(name, report.Costly.Region, report.Costly.Player, costly, report.At))
+            lost += costly;
         if (history.IsWarm && !(report.At - history.SilentAt < TimeSpan.FromSeconds(1)))
             history.Current =
                 history.Current with { Milliseconds = (int)Math.Clamp(history.Current.Milliseconds + lost.TotalMilliseconds, 0, 1000) };
@@ -85,7 +90,7 @@ internal sealed class DelayBook(TimeSpan warmAfter)
             return;
 
         history.Incarnation = server.Incarnation;
-        history.Lost = null;
+        history.Lost = history.Costly = null;
         history.IsWarm = history.IsStopping = false;
     }
 
@@ -142,6 +147,9 @@ internal sealed class DelayBook(TimeSpan warmAfter)
 
         /// <summary>The incarnation's last reported total.</summary>
         public TimeSpan? Lost { get; set; }
+
+        /// <summary>The same for the time that it has lost in regions.</summary>
+        public TimeSpan? Costly { get; set; }
 
         public TimeSpan? SilentAt { get; set; }
 

@@ -3,8 +3,9 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 namespace PlanetarySurvival.MeshCoordinator.Planning;
 
 /// <summary>
-/// Acts on servers, builds and state that are half broken, and takes each measure back by itself (rules F3, F6 and F7). It only tells the
-/// planner which servers to avoid, through <see cref="MeshReports.Exclusions"/>. None of that is in the Raft log.
+/// Acts on servers, builds and state that are half broken, and takes each measure back by itself (rules F3, F6, F7 and F9). It only
+/// tells the planner which servers to avoid and which regions are costly, through <see cref="MeshReports"/>. None of that is in the
+/// Raft log.
 /// </summary>
 internal sealed class Healer
 {
@@ -16,6 +17,7 @@ internal sealed class Healer
     private readonly ExclusionBook _exclusions;
     private readonly IsolationTrials _trials;
     private readonly DelayBook _delays;
+    private readonly CostBook _costs;
 
     // By name, so that a server which has just restarted keeps its exclusion until its first heartbeat.
     private readonly Dictionary<string, string> _builds = [];
@@ -28,6 +30,7 @@ internal sealed class Healer
         _exclusions = new ExclusionBook(options.RetryAfter, Decisions);
         _trials = new IsolationTrials(reports, options.RetryAfter, Decisions);
         _delays = new DelayBook(warmAfter: options.RetryAfter / 2);
+        _costs = new CostBook(options.RetryAfter, Decisions);
     }
 
     /// <summary>The reader takes them out.</summary>
@@ -47,7 +50,7 @@ internal sealed class Healer
         }
 
         _builds[name] = report.Build;
-        _delays.Hear(name, report);
+        _delays.Hear(name, report, _costs);
         if (_excludesServers && report.Exclusion is { Reason: not ExclusionReason.Trial } kept && _reports.Of(report.Incarnation) is null)
             _exclusions.Adopt(kept.Reason == ExclusionReason.BadBuild ? Subject.Build(report.Build) : Subject.Server(name), kept);
     }
@@ -109,6 +112,7 @@ internal sealed class Healer
             _builds.Keys.Where(name => !state.Servers.ContainsKey(name)).ToList().ForEach(name => _builds.Remove(name));
 
         Publish(state, now);
+        PublishCosts(state, now);
         return passed.Select(one => one.Part).Where(part => state.Isolations.Any(isolation => isolation.Part == part));
     }
 
@@ -153,6 +157,26 @@ internal sealed class Healer
             if (_exclusions.Of(name, BuildOf(name), now) is { } exclusion)
                 _reports.Exclusions.TryAdd(name, exclusion);
         }
+    }
+
+    // A server is set aside only while as many others have room, or a few costly players would pile the world up on the rest.
+    private void PublishCosts(MeshState state, TimeSpan now)
+    {
+        _costs.Trim(now);
+        _reports.CostlyRegions.Clear();
+        _reports.SetAside.Clear();
+        foreach (var sighting in _costs.Current(now).Where(_ => _excludesServers))
+        {
+            if (state.Regions.GetValueOrDefault(sighting.Region) is not { } region || region.Owner.Server != sighting.Server)
+                continue;
+
+            _reports.CostlyRegions[region.Id] = sighting.HasFollowed;
+            if (sighting.HasFollowed && state.Servers.Values.Count(other => MayTakeFrom(sighting.Server, other)) > _reports.SetAside.Count)
+                _reports.SetAside.Add(sighting.Server);
+        }
+
+        bool MayTakeFrom(string server, ServerRecord other) => other.Name != server && IsTrusted(other, now) &&
+            HasRoom(other.Name, state) && !_reports.SetAside.Contains(other.Name) && !_reports.Exclusions.ContainsKey(other.Name);
     }
 
     private Blame Blame(MeshState state, TimeSpan now) =>

@@ -15,4 +15,6 @@ internal enum HealingAction
     TrialPassed,
     TrialFailed,
     TrialInconclusive,
+    CostSuspected,
+    CostConfirmed,
 }

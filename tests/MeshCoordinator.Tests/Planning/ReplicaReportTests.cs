@@ -32,6 +32,7 @@ public sealed class ReplicaReportTests
         _reports.Observe(Given.Report(mapOfOwner, Given.Incarnation(0), now));
         foreach (var server in (int[])[1, 2])
             _reports.Observe(Given.Report(_namedAgain, Given.Incarnation(server), now));
-        return Given.Plan(_namedAgain, _reports, Given.Rules, now).Contains(new MeshCommand.SetSynced(Given.Region, 1, Given.Incarnation(1), true));
+        return Given.Plan(_namedAgain, _reports, Given.Rules, now)
+            .Contains(new MeshCommand.SetSynced(Given.Region, 1, Given.Incarnation(1), true));
     }
 }
