@@ -20,6 +20,7 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
     private const int RecentMailMax = 10_000;
 
     private readonly OrderedDictionary<(PlayerId Player, ulong Number), object[]> _recentMail = [];
+    private readonly DueCellsQuery _dueCells = new();
     private bool _hasAllTables;
 
     /// <summary>Reads all but <see cref="Directives.Removals"/>. One call at a time.</summary>
@@ -42,10 +43,7 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
             batch.BatchCommands.Add(Commands.ForBatch(PlayersSql.PlacesAmong, Ids(request.Sought)));
 
         if (request.Deadlines is { } page)
-        {
-            batch.BatchCommands.Add(
-                Commands.ForBatch(CheckpointsSql.DueCells, page.DueBy, page.ExpiredBy, page.AfterKey, DeadlinePage.CellsMax));
-        }
+            batch.BatchCommands.Add(_dueCells.For(page));
 
         if (request.Subscribed is [_, ..] copies)
         {
@@ -62,8 +60,12 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
             directives = directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) };
         if (request.Sought.Count > 0)
             directives = directives with { Places = (await NextAsync(() => (Player(0), SavedPlace()))).ToDictionary() };
-        if (request.Deadlines is not null)
+        if (request.Deadlines is { } searched)
+        {
             directives = directives with { DueCells = (await NextAsync(Cell)).FindAll(cell => !cell.IsNone) };
+            _dueCells.Found(searched, directives.DueCells.Count);
+        }
+
         if (request.Subscribed.Count > 0)
             directives = directives with { Copies = await NextAsync(() => new EntitySave((ulong)row.GetInt64(1), (byte[])row[2], Cell())) };
         return directives with { Mail = await NextAsync(() => ReadMail(row)) };

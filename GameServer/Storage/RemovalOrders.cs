@@ -93,21 +93,13 @@ internal sealed class RemovalOrders(NpgsqlDataSource database, MigrationGate mig
         return ids;
     }
 
-    // The deletion scans region_lumps, so it runs only if there is something to delete.
     private async Task CleanUpAsync(CancellationToken cancellation)
     {
-        if (await Retention.CutoffAsync(database, time.GetUtcNow(), StorageLimits.RemovalsKeptFor, cancellation) is not { } before ||
-            !await FindsAsync(RemovalsSql.AnyOlder, [before], cancellation))
+        if (await Retention.CutoffAsync(database, time.GetUtcNow(), StorageLimits.RemovalsKeptFor, cancellation) is not { } before)
             return;
 
         await using var command = database.Command(RemovalsSql.DeleteFinished, before);
         command.CommandTimeout = CleanUpSecondsMax;
         await command.ExecuteNonQueryAsync(cancellation);
-    }
-
-    private async Task<bool> FindsAsync(string sql, object[] values, CancellationToken cancellation)
-    {
-        await using var command = database.Command(sql, values);
-        return await command.ExecuteScalarAsync(cancellation) is not null;
     }
 }

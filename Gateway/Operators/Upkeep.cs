@@ -21,6 +21,7 @@ internal sealed partial class Upkeep(
 
     private readonly HashSet<(string Key, int DaysLeft)> _warned = [];
     private volatile Measurement<double>[] _secondsLeft = [];
+    private DateTimeOffset _sanctionsCheckedUntil = DateTimeOffset.UnixEpoch;
 
     /// <summary>One round, by the database's clock. Throws what the database throws.</summary>
     internal async Task RunAsync(CancellationToken cancellation)
@@ -39,8 +40,7 @@ internal sealed partial class Upkeep(
         if (retention.Value.AuditLogDays is { } days)
             await DeleteAsync(AuditSql.DeleteOlder, TimeSpan.FromDays(days));
         await DeleteAsync(UsedProofs.DeleteOlder, UsedProofs.KeptFor);
-        foreach (var ended in (string[])[BansSql.DeleteOfDeleted, MutesSql.DeleteOfDeleted, SanctionKeys.DeleteEnded])
-            await DeleteAsync(ended, EndedKeptFor);
+        await DeleteSanctionsAsync(now, cancellation);
         await PlayerDeletion.RepeatAsync(database, cancellation);
         await AuditNames.ReplaceAsync(database, cancellation);
 
@@ -50,6 +50,18 @@ internal sealed partial class Upkeep(
             for (var deleted = 1; deleted > 0 && before is not null;)
                 deleted = await database.ChangeRowsAsync(sql, [before], cancellation);
         }
+    }
+
+    // The ended sanctions of existing accounts stay, so each round goes on where the last one stopped. Deleting an account deletes them.
+    private async Task DeleteSanctionsAsync(DateTime now, CancellationToken cancellation)
+    {
+        if (await Retention.CutoffAsync(database, now, EndedKeptFor, cancellation) is not { } before)
+            return;
+
+        await database.ChangeRowsAsync(BansSql.DeleteOfDeleted, [before, _sanctionsCheckedUntil], cancellation);
+        await database.ChangeRowsAsync(MutesSql.DeleteOfDeleted, [before, _sanctionsCheckedUntil], cancellation);
+        await database.ChangeRowsAsync(SanctionKeys.DeleteEnded, [before], cancellation);
+        _sanctionsCheckedUntil = before;
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -8,8 +8,7 @@ namespace PlanetarySurvival.Gateway.Providers;
 /// <summary>Lets a proof serve one request, at whichever gateway. The database has a hash of each one that did.</summary>
 internal sealed class UsedProofs(NpgsqlDataSource database)
 {
-    public const string DeleteOlder =
-        "DELETE FROM used_proofs WHERE hash IN (SELECT hash FROM used_proofs WHERE used_at < $1 ORDER BY used_at LIMIT 1000)";
+    public static readonly string DeleteOlder = Retention.DeleteOldest("used_proofs", "hash", "used_at", "1000");
 
     /// <summary>An ID token is accepted for a day at most. Steam decides that for its tickets, so this leaves a wide margin.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromDays(30);

@@ -48,7 +48,7 @@ internal static class ShowCommands
         return command.Running(errors, async (parsed, cancellation) =>
         {
             await using var database = Database.Of(parsed).Source();
-            var world = await WorldLookup.OpenAsync(database, SchemaStep.Game, cancellation);
+            var world = await WorldLookup.OpenAsync(database, SchemaStep.Aging, cancellation);
             var search = new BodySearch { Id = parsed.GetRequiredValue(id), KeepsState = true };
 
             // After a transfer, two regions' checkpoints can have it for a moment.
@@ -74,7 +74,7 @@ internal static class ShowCommands
         {
             var search = new BodySearch { Kind = BodyKind.Entities, Near = Places.SphereOf(parsed), KeepsState = true };
             await using var database = Database.Of(parsed).Source();
-            var world = await WorldLookup.OpenAsync(database, SchemaStep.Game, cancellation);
+            var world = await WorldLookup.OpenAsync(database, SchemaStep.Aging, cancellation);
             var bodies = await BodySelection.WithType(search, parsed, world).RunAsync(database, cancellation);
             IReadOnlyList<StoredState> shown =
             [

@@ -8,7 +8,7 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Players;
 
-/// <summary>A row of <c>region_lumps</c> that is no message. Searches scan the whole table, so only operators may start one.</summary>
+/// <summary>A row of <c>region_lumps</c> that is no message.</summary>
 /// <param name="Id">The body's id.</param>
 /// <param name="Kind">What it is.</param>
 /// <param name="Type">The number of its item, structure type or entity type.</param>
@@ -23,13 +23,15 @@ internal sealed record StoredBody(long Id, BodyKind Kind, int Type, PlayerPlace 
     /// <summary>The row's bytes, if the search has kept them.</summary>
     public byte[]? State { get; init; }
 
+    /// <summary>The row's <c>region</c>, if a <see cref="Structures.BodySearch"/> has found it.</summary>
+    public long Cell { get; init; }
+
     public static async Task<List<StoredBody>> StructuresOfAsync(NpgsqlDataSource database, long player, CancellationToken cancellation)
     {
-        var owner = new byte[8];
-        BinaryPrimitives.WriteInt64LittleEndian(owner, player);
         await using var connection = await database.OpenConnectionAsync(cancellation);
+        var isIndexed = await SchemaStep.Lookups.IsAppliedAsync(connection, cancellation);
         var bodies = await connection.ReadRowsAsync(
-            CheckpointsSql.StructuresOfOwner, [Convert.ToHexStringLower(owner)],
+            isIndexed ? CheckpointsSql.StructuresOfOwner : CheckpointsSql.StructuresOfOwnerByScan, [CheckpointsSql.BuilderKey(player)],
             row => Read(row.GetInt64(0), (byte[])row[1], 0), cancellation);
         return [.. bodies.OfType<StoredBody>().Where(body => body.Kind == BodyKind.Structures)];
     }

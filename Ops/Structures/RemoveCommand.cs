@@ -69,8 +69,7 @@ internal static class RemoveCommand
             var search = SearchOf(parsed);
 
             await using var database = Database.Of(parsed).Source();
-            var needed = search.Unchanged is null ? SchemaStep.Removals : SchemaStep.Aging;
-            var world = await WorldLookup.OpenAsync(database, needed, cancellation);
+            var world = await WorldLookup.OpenAsync(database, SchemaStep.Lookups, cancellation);
             search = search with { Owner = search.Owner ?? await world.FindPlayerAsync(parsed.GetValue(Owner), cancellation) };
             search = BodySelection.WithType(search, parsed, world);
             if (parsed.GetValue(Only) is { } only && only != search.Kind)
@@ -95,8 +94,11 @@ internal static class RemoveCommand
                 var owner => $"remove property of the player {owner:x16}",
             };
             await Database.Of(parsed).NoteAsync(did, Count(bodies) + Conditions(search, world), cancellation);
-            foreach (var ids in bodies.Select(body => body.Id).Distinct().Chunk(IdsPerStatement))
-                await database.ChangeRowsAsync(RemovalsSql.Save, [ids], cancellation);
+            foreach (var some in bodies.DistinctBy(body => body.Id).Chunk(IdsPerStatement))
+            {
+                object[] values = [Array.ConvertAll(some, body => body.Id), Array.ConvertAll(some, body => body.Cell)];
+                await database.ChangeRowsAsync(RemovalsSql.Save, values, cancellation);
+            }
 
             var waiting = await Waiting.UntilAsync(parsed, () => StillStoredAsync(database, bodies, cancellation), left => left.Count == 0, cancellation);
             output.Say($"Gone: {Count([.. bodies.Except(waiting)])}.");

@@ -148,7 +148,8 @@ public sealed class DeletionTests(GatewayFixture fixture) : IClassFixture<Gatewa
     private Task<PlayerLogin> SignInAsync(ulong user, string? name = null, string provider = "steam") =>
         PlayerLogin.SignInAsync(_client, _ => Task.FromResult(_stores.Prove(provider, user)), name);
 
-    private Task UpkeepAsync() => _gateway.Services.GetRequiredService<Upkeep>().RunAsync(default);
+    // A new one, because only a first round finds a sanction whose end a test has moved into the past.
+    private Task UpkeepAsync() => ActivatorUtilities.CreateInstance<Upkeep>(_gateway.Services).RunAsync(default);
 
     private async Task<long> IdAsync(string name) =>
         (long)(await fixture.ExecuteAsync($"SELECT player FROM accounts WHERE name = '{name}'"))!;

@@ -16,11 +16,11 @@ public static partial class CockroachSubset
         "btrim", "pg_is_in_recovery", "row_number", "string_agg", "substring", "sum", "unnest", "upper", "version",
 
         "all", "and", "any", "as", "by", "check", "conflict", "else", "exists", "from", "in", "key", "not", "on", "or", "over", "select", "set", "then",
-        "lateral", "unique", "using", "values", "when", "where",
+        "lateral", "limit", "unique", "using", "values", "when", "where",
     ];
 
     /// <summary>Words before a name whose brackets hold columns.</summary>
-    private static readonly HashSet<string> BeforeTables = ["exists", "into", "references", "table"];
+    private static readonly HashSet<string> BeforeTables = ["as", "exists", "into", "references", "table"];
 
     /// <summary>What stands between the columns of a new table.</summary>
     private static readonly HashSet<string> Constraints = ["check", "constraint", "foreign", "primary", "unique"];

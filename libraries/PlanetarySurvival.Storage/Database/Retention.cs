@@ -38,5 +38,21 @@ public static class Retention
     public static Task<DateTimeOffset?> CutoffAsync(NpgsqlDataSource database, TimeSpan keepFor, CancellationToken cancellation) =>
         CutoffAsync(database, DateTimeOffset.MaxValue, keepFor, cancellation);
 
+    /// <summary>The statement that deletes the oldest rows with a date before $1. The date's column needs an index.</summary>
+    /// <param name="table">Its name.</param>
+    /// <param name="key">The columns of its primary key.</param>
+    /// <param name="date">The column.</param>
+    /// <param name="limit">The most rows, as a number or parameter.</param>
+    /// <remarks>
+    /// By old statistics, the rows that have been deleted since are still there. The inner limit, which a subquery hides from the planner,
+    /// makes it walk the index all the same. The outer one tells it that few rows are to be looked up.
+    /// </remarks>
+    public static string DeleteOldest(string table, string key, string date, string limit) =>
+        $"""
+        DELETE FROM {table} WHERE ({key}) IN (
+            SELECT * FROM (SELECT {key} FROM {table} WHERE {date} < $1 ORDER BY {date} LIMIT (SELECT {limit}::INT8)) AS oldest
+            LIMIT {limit})
+        """;
+
     private static DateTimeOffset Time(NpgsqlDataReader row, int column) => row.GetFieldValue<DateTimeOffset>(column);
 }

@@ -9,7 +9,6 @@ public sealed record SchemaStep(string Program, int Number)
     public static readonly SchemaStep BlocksMutesAndTeleports = new("Gateway", 9);
     public static readonly SchemaStep Deletions = new("Gateway", 12);
     public static readonly SchemaStep Players = new("GameServer", 1);
-    public static readonly SchemaStep Removals = new("GameServer", 12);
     public static readonly SchemaStep StructureEvents = new("GameServer", 13);
 
     /// <summary><c>player_mail</c>, <c>server_games</c>, and the columns for a game.</summary>
@@ -19,6 +18,9 @@ public sealed record SchemaStep(string Program, int Number)
     public static readonly SchemaStep Aging = new("GameServer", 16);
 
     public static readonly SchemaStep Reports = new("GameServer", 17);
+
+    /// <summary><c>region_lumps.built_by</c> and <c>removal_orders.region</c>.</summary>
+    public static readonly SchemaStep Lookups = new("GameServer", 23);
 
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)

@@ -20,7 +20,7 @@ public static class PlayerDeletion
     private static readonly TimeSpan RepeatedFor = TimeSpan.FromHours(1);
 
     // Foreign keys delete identities, blocks and teleports with the account.
-    private static readonly (SchemaStep? Needed, string Sql)[] Statements =
+    internal static readonly (SchemaStep? Needed, string Sql)[] Statements =
     [
         (null, "DELETE FROM friends WHERE player = $1"),
         (null, "DELETE FROM friends WHERE friend = $1"),

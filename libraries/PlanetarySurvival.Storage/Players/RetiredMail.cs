@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Storage;
 /// </summary>
 public static class RetiredMail
 {
-    private const string Keys =
+    internal const string Keys =
         "SELECT a.name_key, m.mail_key FROM player_mail AS m JOIN accounts AS a ON a.player = m.player WHERE m.player = $1";
 
     private const string Find = "SELECT 1 FROM retired_mail WHERE hash = $1";

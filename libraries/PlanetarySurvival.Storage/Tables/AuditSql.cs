@@ -8,7 +8,7 @@ public static class AuditSql
 {
     public const string Insert = "INSERT INTO audit_log (id, who, did, detail) VALUES ($1, $2, $3, $4)";
     public const string InsertAbout = "INSERT INTO audit_log (id, who, did, detail, player) VALUES ($1, $2, $3, $4, $5)";
-    public const string DeleteOlder = "DELETE FROM audit_log WHERE id IN (SELECT id FROM audit_log WHERE at < $1 ORDER BY at LIMIT 1000)";
+    public static readonly string DeleteOlder = Retention.DeleteOldest("audit_log", "id", "at", "1000");
     public const string OfAction = "SELECT at, detail FROM audit_log WHERE did = $1 ORDER BY at DESC";
 
     public const string Newest =
@@ -17,7 +17,7 @@ public static class AuditSql
         WHERE at < $1 ORDER BY at DESC LIMIT $2
         """;
 
-    internal const string Unread = "SELECT id, at, did, detail FROM audit_log WHERE player IS NULL LIMIT 500";
+    internal const string Unread = "SELECT id, at, did, detail FROM audit_log WHERE player IS NULL ORDER BY player LIMIT 500";
     internal const string Rewrite = "UPDATE audit_log SET did = $2, detail = $3, player = $4 WHERE id = $1";
     internal const string ForgetDetails = "UPDATE audit_log SET detail = '' WHERE player = $1 AND detail <> ''";
 }

@@ -12,6 +12,7 @@ public static class BansSql
     public const string All =
         "SELECT name, until, reason, b.player FROM bans AS b LEFT JOIN accounts AS a ON a.player = b.player WHERE until > now() ORDER BY 1";
 
+    /// <summary>Those of deleted players that ended before $1, and not before $2.</summary>
     public const string DeleteOfDeleted =
-        "DELETE FROM bans WHERE until < $1 AND NOT EXISTS (SELECT 1 FROM accounts AS a WHERE a.player = bans.player)";
+        "DELETE FROM bans WHERE until < $1 AND until >= $2 AND NOT EXISTS (SELECT 1 FROM accounts AS a WHERE a.player = bans.player)";
 }

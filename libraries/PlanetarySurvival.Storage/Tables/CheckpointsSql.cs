@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+
 namespace PlanetarySurvival.Storage;
 
 /// <summary>The statements on <c>region_journals</c>, <c>held_checkpoints</c> with its parts, and <c>region_lumps</c>.</summary>
@@ -11,13 +13,25 @@ public static class CheckpointsSql
 
     public const string ReadSomeBodies = "SELECT region, lump, state FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
 
+    /// <summary>The cells after $3 with rows that are due from $5 to $1, or that expire from $6 to $2.</summary>
+    /// <remarks>
+    /// The statistics age with the clock, so the planner takes many rows for due, and would scan the table. It walks the index if that
+    /// gives the order, and if a subquery hides the limit from it.
+    /// </remarks>
     public const string DueCells =
-        "SELECT DISTINCT region FROM region_lumps WHERE (due_at <= $1 OR expires_at <= $2) AND region > $3 ORDER BY region LIMIT $4";
+        """
+        SELECT DISTINCT region FROM (
+            (SELECT region FROM region_lumps WHERE due_at BETWEEN $5 AND $1 ORDER BY due_at LIMIT (SELECT 1000000))
+            UNION ALL
+            (SELECT region FROM region_lumps WHERE expires_at BETWEEN $6 AND $2 ORDER BY expires_at LIMIT (SELECT 1000000))
+        ) AS due WHERE region > $3 ORDER BY region LIMIT $4
+        """;
 
     public const string InsertBodiesWithDeadlines =
-        """
-        INSERT INTO region_lumps (region, lump, state, dropped_by, due_at, expires_at)
-        SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4), unnest($5), unnest($6))
+        $"""
+        INSERT INTO region_lumps (region, lump, state, dropped_by, due_at, expires_at, built_by)
+        SELECT *, {BuiltBy} FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4), unnest($5), unnest($6))
+            AS saved (region, lump, state, dropped_by, due_at, expires_at)
         """;
 
     // Who owns the region by now has written nothing yet: it waits, perhaps for several that had its space. Of an open region the owner itself is asked, not an
@@ -90,8 +104,28 @@ public static class CheckpointsSql
         FROM region_journals WHERE region = ANY($1)
         """;
 
-    // A structure's owner is at byte offset 88 of its state; $1 is those bytes in hex. CockroachDB 19.2 has no substring of bytes.
-    public const string StructuresOfOwner = "SELECT lump, state FROM region_lumps WHERE substring(encode(state, 'hex'), 177, 16) = $1";
+    /// <summary>What a search for bodies reads of each row, after its key.</summary>
+    public const string FoundColumns = "state, coalesce(dropped_by, 0), saved_at";
+
+    public const string BodiesInCell = $"{Found} WHERE region = $1";
+
+    /// <summary>What a player has built or dropped. $2 is its <see cref="BuilderKey"/>.</summary>
+    public const string BodiesOfOwner = $"{Found} WHERE dropped_by = $1 OR built_by = $2";
+
+    /// <summary>$1 is a <see cref="BuilderKey"/>.</summary>
+    public const string StructuresOfOwner = "SELECT lump, state FROM region_lumps WHERE built_by = $1";
+
+    /// <summary>The same for a world without <see cref="SchemaStep.Lookups"/>, such as a restored backup.</summary>
+    public const string StructuresOfOwnerByScan = $"SELECT lump, state FROM region_lumps WHERE {BuiltBy} = $1";
 
     public static readonly TableScan Bodies = new("region_lumps", ["region", "lump"], "state");
+
+    private const string Found = $"SELECT region, lump, {FoundColumns} FROM region_lumps";
+
+    // The bytes are Item and Owner; see EntityFormat. CockroachDB 19.2 has no substring of bytes.
+    private const string BuiltBy =
+        "CASE WHEN substring(encode(state, 'hex'), 17, 2) >= '20' THEN substring(encode(state, 'hex'), 177, 16) END";
+
+    /// <summary>A player's id as the column <c>built_by</c> has it: little-endian, in hex.</summary>
+    public static string BuilderKey(long player) => $"{BinaryPrimitives.ReverseEndianness(player):x16}";
 }

@@ -10,7 +10,7 @@ public static class LoginsSql
     public const string DeleteAll = "DELETE FROM logins WHERE true";
     public const string LiveAmong = $"SELECT id, player FROM logins WHERE id = ANY($1) AND {IsLive}";
 
-    public const string DeleteExpired = "DELETE FROM logins WHERE id IN (SELECT id FROM logins WHERE expires_at < $1 LIMIT 1000)";
+    public static readonly string DeleteExpired = Retention.DeleteOldest("logins", "id", "expires_at", "1000");
 
     public const string CleanUp =
         "DELETE FROM logins WHERE player = $1 AND id NOT IN (SELECT id FROM logins WHERE player = $1 ORDER BY renewed_at DESC LIMIT $2)";

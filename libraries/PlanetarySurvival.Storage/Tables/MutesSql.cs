@@ -14,8 +14,9 @@ public static class MutesSql
         WHERE until > now() ORDER BY 1
         """;
 
+    /// <summary>Those of deleted players that ended before $1, and not before $2.</summary>
     public const string DeleteOfDeleted =
-        "DELETE FROM mutes WHERE until < $1 AND NOT EXISTS (SELECT 1 FROM accounts AS a WHERE a.player = mutes.player)";
+        "DELETE FROM mutes WHERE until < $1 AND until >= $2 AND NOT EXISTS (SELECT 1 FROM accounts AS a WHERE a.player = mutes.player)";
 
     /// <summary>Writes nothing if the account does not exist.</summary>
     public const string Save =

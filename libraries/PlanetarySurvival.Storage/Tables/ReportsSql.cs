@@ -19,8 +19,7 @@ public static class ReportsSql
     public const string Newest = Select +
         "WHERE ($1::INT8 = 0 OR reporter = $1) AND ($2::INT8 = 0 OR reported = $2) AND at < $3 ORDER BY at DESC LIMIT $4";
 
-    public const string DeleteOlder =
-        "DELETE FROM player_reports WHERE id IN (SELECT id FROM player_reports WHERE at < $1 ORDER BY at LIMIT 100)";
+    public static readonly string DeleteOlder = Retention.DeleteOldest("player_reports", "id", "at", "100");
 
     internal const string Insert =
         "INSERT INTO player_reports (id, at, reporter, request, reported, reason) VALUES ($1, $2, $3, $4, $5, $6)";

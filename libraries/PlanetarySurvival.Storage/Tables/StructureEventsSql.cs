@@ -3,7 +3,7 @@ namespace PlanetarySurvival.Storage;
 /// <summary>The statements on <c>structure_events</c>.</summary>
 public static class StructureEventsSql
 {
-    public const string DeleteOlder = "DELETE FROM structure_events WHERE id IN (SELECT id FROM structure_events WHERE at < $1 ORDER BY at LIMIT $2)";
+    public static readonly string DeleteOlder = Retention.DeleteOldest("structure_events", "id", "at", "$2");
     public const string ForgetPlayer = "UPDATE structure_events SET player = NULL WHERE player = $1";
 
     public const string Save =

@@ -3,11 +3,7 @@ namespace PlanetarySurvival.Storage;
 /// <summary>The statements on <c>authority_transfers</c>.</summary>
 public static class TransfersSql
 {
-    public const string DeleteOlder =
-        """
-        DELETE FROM authority_transfers WHERE (source, epoch, count) IN
-            (SELECT source, epoch, count FROM authority_transfers WHERE at < $1 ORDER BY at LIMIT $2)
-        """;
+    public static readonly string DeleteOlder = Retention.DeleteOldest("authority_transfers", "source, epoch, count", "at", "$2");
 
     public const string Insert =
         """

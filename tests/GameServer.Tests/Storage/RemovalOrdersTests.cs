@@ -55,6 +55,7 @@ public sealed class RemovalOrdersTests(WorldDatabase world) : IClassFixture<Worl
     {
         await Table().SaveAsync(Save(_here, 1, Row(21, _here)), default);
         await world.ExecuteAsync("INSERT INTO removal_orders VALUES (21, '2001-01-01'), (22, '2001-01-01'), (23, now())");
+        await world.ExecuteAsync($"UPDATE removal_orders SET region = {Row(21, _here).Cell.Packed} WHERE lump BETWEEN 21 AND 23");
 
         await PollAsync(_there);
 

@@ -112,9 +112,9 @@ public sealed class CockroachModerationTests
         foreach (var sql in polls)
             Assert.Equal(0, await FullScansAsync(sql));
 
-        // A scan of removal_orders is harmless. The search by id alone, which is not polled by servers, shows that scans are recognised.
+        // A scan of removal_orders is harmless. A search by id alone shows that scans are recognised.
         Assert.InRange(await FullScansAsync(RemovalsSql.InRegions), 0, 1);
-        Assert.Equal(1, await FullScansAsync(RemovalsSql.Waiting));
+        Assert.Equal(1, await FullScansAsync("SELECT lump FROM region_lumps WHERE lump = ANY($1)"));
 
         async Task<int> FullScansAsync(string sql)
         {
