@@ -9,6 +9,7 @@ using PlanetarySurvival.Ops.Content;
 using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Inspecting;
 using PlanetarySurvival.Ops.Mesh;
+using PlanetarySurvival.Ops.Messages;
 using PlanetarySurvival.Ops.Operators;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Smoke;
@@ -39,6 +40,7 @@ internal static partial class OpsCommand
             ReportsCommand.Create(output, errors),
             ShowCommands.Create(output, errors),
             RemoveCommand.Create(output, errors),
+            .. StuckCommands.Create(output, errors),
             .. PlayerCommands.Create(output, errors),
             KeyCommands.Create(output, errors),
             .. BackupCommands.Create(output, errors, TimeProvider.System),

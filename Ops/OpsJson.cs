@@ -5,6 +5,7 @@ using PlanetarySurvival.Ops.Content;
 using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Inspecting;
 using PlanetarySurvival.Ops.Mesh;
+using PlanetarySurvival.Ops.Messages;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Smoke;
 using PlanetarySurvival.Ops.Structures;
@@ -42,6 +43,7 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(ReportWithChat))]
 [JsonSerializable(typeof(StoredState))]
 [JsonSerializable(typeof(IReadOnlyList<StoredState>))]
+[JsonSerializable(typeof(IReadOnlyList<StuckGroup>))]
 [JsonSerializable(typeof(PasswordReply))]
 [JsonSerializable(typeof(IReadOnlyList<ApiKeyRow>))]
 [JsonSerializable(typeof(IReadOnlyList<TransferStep>))]

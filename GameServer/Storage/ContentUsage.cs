@@ -3,6 +3,7 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Content;
@@ -18,13 +19,15 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
 
     private readonly HashSet<ContentId> _used = [];
 
-    /// <summary>Reads all rows of <c>players</c> and <c>region_lumps</c>. Throws what the database throws.</summary>
+    /// <summary>Reads all rows of <c>players</c>, <c>region_lumps</c> and <c>parcels</c>. Throws what the database throws.</summary>
     public async Task<HashSet<ContentId>> ScanAsync(bool readsBags, bool readsMail, CancellationToken cancellation)
     {
         if (readsBags)
             await PlayersSql.Extensions.ReadAsync(database, row => AddExtension(row.IsDBNull(1) ? [] : (byte[])row[1]), cancellation);
         await PlayersSql.Contents.ReadAsync(database, row => AddPlayer((byte[])row[1], row.GetInt64(2)), cancellation);
         await CheckpointsSql.Bodies.ReadAsync(database, row => AddEntity(row.GetFieldValue<byte[]>(2)), cancellation);
+        if (await database.RunSerializableAsync(SchemaStep.Parcels.IsAppliedAsync, cancellation))
+            await ParcelsSql.States.ReadAsync(database, row => AddEntity(row[1] as byte[]), cancellation);
         if (readsMail)
             await ScanMailAsync(cancellation);
         return _used;
@@ -71,12 +74,12 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
         }
     }
 
-    private void AddMessage(in Letter letter)
+    private void AddMessage(in Message message)
     {
-        if (letter.Number > 0)
-            _used.Add(ContentId.Message(letter.Number));
-        if (letter.To.NamedType > 0)
-            _used.Add(ContentId.EntityType(letter.To.NamedType));
+        if (message.Number > 0)
+            _used.Add(ContentId.Message(message.Number));
+        if (message.To.NamedType > 0)
+            _used.Add(ContentId.EntityType(message.To.NamedType));
     }
 
     private void Add(in Stock items)
@@ -94,7 +97,7 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
 
         Add(entity.Structure?.State.Items ?? entity.Items(content));
         if (!entity.HasBody)
-            AddMessage(Letter.Of(entity));
+            AddMessage(BodilessFormat.Read(entity).Content ?? default);
         else if (!entity.IsDrop)
             _used.Add(entity.Structure is null ? ContentId.EntityType(entity.Type) : ContentId.Structure(entity.Item.Number));
         if (content.FindStructure(entity.Item.Number)?.Machine?.Work == MachineWork.Make)

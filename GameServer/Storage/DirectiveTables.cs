@@ -8,8 +8,7 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>
-/// Reads friend lists, block lists, mutes, teleports, mail, deadlines, named entities and the places of players. Its methods throw what the
-/// database throws.
+/// Reads friend lists, block lists, mutes, teleports, mail, deadlines and named entities. Its methods throw what the database throws.
 /// </summary>
 /// <remarks>
 /// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other.
@@ -39,9 +38,6 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
             batch.BatchCommands.Add(Commands.ForBatch(TeleportsSql.DueAmong, players));
         }
 
-        if (request.Sought.Count > 0)
-            batch.BatchCommands.Add(Commands.ForBatch(PlayersSql.PlacesAmong, Ids(request.Sought)));
-
         if (request.Deadlines is { } page)
             batch.BatchCommands.Add(_dueCells.For(page));
 
@@ -58,8 +54,6 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
         var directives = new Directives { Friends = await NextListsAsync() };
         if (_hasAllTables)
             directives = directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) };
-        if (request.Sought.Count > 0)
-            directives = directives with { Places = (await NextAsync(() => (Player(0), SavedPlace()))).ToDictionary() };
         if (request.Deadlines is { } searched)
         {
             directives = directives with { DueCells = (await NextAsync(Cell)).FindAll(cell => !cell.IsNone) };
@@ -73,8 +67,6 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
         PlayerId Player(int column) => new((ulong)row.GetInt64(column));
 
         RegionId Cell() => RegionId.TryUnpack((ulong)row.GetInt64(0), out var cell) ? cell : default;
-
-        WorldPosition SavedPlace() => new(row.GetInt64(1), row.GetInt64(2), row.GetInt64(3));
 
         TeleportOrder Teleport() => new(
             Player(0), (ulong)row.GetInt64(1),

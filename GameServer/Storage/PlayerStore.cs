@@ -17,14 +17,17 @@ internal sealed partial class PlayerStore(
 {
     private readonly PlayerTable _table = new(database, identity.Name, identity.Incarnation);
     private readonly DirectiveTables _directives = new(database);
+    private readonly ParcelTable _parcels = new(database);
     private readonly BoundedQueue<LoadPlayer> _loads = new(StorageLimits.LoadsQueuedMax);
     private readonly BoundedQueue<SaveRegion> _saves = new(StorageLimits.SavesQueuedMax);
     private readonly BoundedQueue<LoadRegion> _regionLoads = new(StorageLimits.RegionLoadsQueuedMax);
     private readonly BoundedQueue<FinishTeleport> _teleports = new(StorageLimits.TeleportsQueuedMax);
-    // A region has at most one request in flight, and the server one probe and one poll for directives.
+    // A region has at most one request in flight, and the server one probe and one of each poll.
     private readonly BoundedQueue<LoadChunks> _chunkLoads = new(int.MaxValue);
     private readonly BoundedQueue<ProbeDatabase> _probes = new(int.MaxValue);
     private readonly BoundedQueue<LoadDirectives> _directiveLoads = new(int.MaxValue);
+    private readonly BoundedQueue<CollectParcels> _collections = new(int.MaxValue);
+    private readonly AsyncSignal _collectionAdded = new();
     private readonly AsyncSignal _probeAdded = new();
     private readonly AsyncSignal _chunkLoadAdded = new();
     private readonly AsyncSignal _directiveLoadAdded = new();
@@ -35,6 +38,7 @@ internal sealed partial class PlayerStore(
     // Bounded by the queues of requests.
     private readonly BoundedQueue<object> _results = new(int.MaxValue);
     private readonly HashSet<(PlayerId Player, ulong Number)> _unreadableMail = [];
+    private readonly HashSet<ulong> _unreadableParcels = [];
     private readonly DatabaseFailures _failures = new(TimeProvider.System, logger);
 
     /// <summary>Whether the last operation found the database; null before the first.</summary>
@@ -82,6 +86,13 @@ internal sealed partial class PlayerStore(
         _directiveLoadAdded.Set();
     }
 
+    /// <summary>Asks for parcels. Called by the tick thread.</summary>
+    public void Request(CollectParcels request)
+    {
+        _collections.EnqueueAlways(request);
+        _collectionAdded.Set();
+    }
+
     /// <summary>Marks a teleport as carried out. Called by the tick thread, which repeats a request that finds the queue full or fails.</summary>
     public void Request(FinishTeleport request)
     {
@@ -121,6 +132,9 @@ internal sealed partial class PlayerStore(
                 case DirectivesLoad load:
                     simulation.DirectivesLoaded(load);
                     break;
+                case ParcelsCollected answer:
+                    simulation.ParcelsCollected(answer);
+                    break;
                 default:
                     simulation.RegionSaved((SaveResult)result);
                     break;
@@ -138,6 +152,7 @@ internal sealed partial class PlayerStore(
         ServeAsync(_regionLoads, _regionLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
         ServeAsync(_chunkLoads, _chunkLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
         ServeAsync(_directiveLoads, _directiveLoadAdded, atOnceMax: 1, LoadAsync, stoppingToken),
+        ServeAsync(_collections, _collectionAdded, atOnceMax: 1, CollectAsync, stoppingToken),
         ServeAsync(_teleports, _teleportAdded, StorageLimits.SavesAtOnceMax, FinishAsync, stoppingToken),
         ServeAsync(_probes, _probeAdded, atOnceMax: 1, ProbeAsync, stoppingToken),
         ServeAsync(_saves, _saveAdded, StorageLimits.SavesAtOnceMax, SaveAsync, stoppingToken));
@@ -196,12 +211,24 @@ internal sealed partial class PlayerStore(
     private async Task LoadAsync(LoadDirectives request, CancellationToken cancellation)
     {
         var removed = removals.Follow(request.Regions);
-        var directives = request is { Players: [], Owners: [], Sought: [], Deadlines: null } ? new Directives()
+        var directives = request is { Players: [], Owners: [], Deadlines: null } ? new Directives()
             : migrations.IsOpen ? await TryAsync(token => _directives.ReadAsync(request, token), cancellation)
             : null;
         foreach (var mail in (directives?.Mail ?? []).Where(mail => mail.Items is null && _unreadableMail.Add((mail.Player, mail.Number))))
             Log.Unreadable(logger, $"Mail {mail.Number} of player {mail.Player} in player_mail is malformed. Later mail to that player waits.");
         _results.EnqueueAlways(new DirectivesLoad(request, directives is null ? null : directives with { Removals = removed }));
+    }
+
+    private async Task CollectAsync(CollectParcels request, CancellationToken cancellation)
+    {
+        var rows = migrations.IsOpen ? await TryAsync(token => _parcels.CollectAsync(request, token), cancellation) : null;
+        foreach (var row in rows?.SelectMany(region => region).Where(row => StoredRows.ParcelOf(row) is null) ?? [])
+        {
+            if (_unreadableParcels.Add(row.Id))
+                Log.Unreadable(logger, $"Row {(long)row.Id} of parcels is malformed.");
+        }
+
+        _results.EnqueueAlways(new ParcelsCollected(request, rows));
     }
 
     private Task FinishAsync(FinishTeleport request, CancellationToken cancellation) => TryAsync(

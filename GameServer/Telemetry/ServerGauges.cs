@@ -18,6 +18,7 @@ internal sealed class ServerGauges
         Journal journal, LoadGovernor governor, LoginQueue logins)
     {
         var meter = meters.Create(ServerMetrics.MeterName);
+        BacklogGauges.Create(meter, simulation.Backlog, simulation.World.BuiltGame);
         meter.CreateObservableGauge(
             "server_fps_avg", () => ticks.TicksPerSecond(MonotonicClock.NowMicroseconds), description: "Ticks per second, averaged over five seconds.");
         meter.CreateObservableGauge(

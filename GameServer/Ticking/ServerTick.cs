@@ -123,6 +123,9 @@ internal sealed class ServerTick(
             case LoadDirectives load:
                 storage.Request(load);
                 break;
+            case CollectParcels collect:
+                storage.Request(collect);
+                break;
             case FinishTeleport finish:
                 storage.Request(finish);
                 break;

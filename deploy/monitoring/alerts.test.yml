@@ -267,6 +267,26 @@ tests:
             exp_annotations: { summary: "The game's handler Hunt fails on game-server-0." }
       - { alertname: GameHandlerFails, eval_time: 20m }
 
+  - name: A timer is stuck for a while, and a region fills up
+    interval: 15s
+    input_series:
+      - { series: 'game_late_seconds{instance="game-server-0", message="Hammer"}', values: '0+15x20 stale' }
+      - { series: 'game_backlog_share{instance="game-server-0", kind="timers"}', values: '0.95+0x60' }
+    alert_rule_test:
+      - { alertname: GameWorkStuck, eval_time: 2m }
+      - alertname: GameWorkStuck
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { severity: warning, message: Hammer }
+            exp_annotations: { summary: 'The oldest timer or message Hammer is 5m 0s late.' }
+      - { alertname: GameWorkStuck, eval_time: 7m }
+      - { alertname: GameBacklogFull, eval_time: 9m }
+      - alertname: GameBacklogFull
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: { severity: warning, kind: timers }
+            exp_annotations: { summary: 'A region uses 95% of its room for timers.' }
+
   - name: A region is isolated and reopened, and a handler is switched off
     interval: 15s
     input_series:

@@ -203,6 +203,20 @@ groups:
         annotations:
           summary: "An operator has switched off {{ $value }} of the game's handlers."
 
+      - alert: GameWorkStuck
+        expr: max by (message) (game_late_seconds) > 120
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The oldest timer or message {{ $labels.message }} is {{ $value | humanizeDuration }} late."
+
+      - alert: GameBacklogFull
+        expr: max by (kind) (game_backlog_share) > 0.9
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "A region uses {{ $value | humanizePercentage }} of its room for {{ $labels.kind }}."
+
       - alert: BackupOld
         expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600
         labels: { severity: warning }

@@ -44,7 +44,7 @@ public abstract partial class GameContext
 
     /// <summary>
     /// Sets a timer: posts a message at a later time. It takes effect once, also where nobody plays, and late if the world was off. It
-    /// cannot be cancelled, so let its handler check whether it still applies. One that an entity has set for itself goes with the entity,
+    /// cannot be cancelled, so let its handler check whether it still applies. It travels with its recipient, and is removed with it
     /// unless it holds items or has a handler of <see cref="GameBuilder.OnUndelivered"/>.
     /// </summary>
     /// <param name="to">The recipient, which may be <see cref="Self"/>.</param>

@@ -45,17 +45,18 @@ public abstract partial class GameContext
     /// <param name="place">Within a metre of the ground, and within <see cref="RangeMetresMax"/>.</param>
     /// <param name="degrees">Its heading.</param>
     /// <param name="owner">The default for nobody; players can then only destroy it.</param>
-    public void Build(string type, WorldPosition place, double degrees, PlayerId owner) => Build(type, place, degrees, owner, default);
+    public void Build(string type, WorldPosition place, double degrees, PlayerId owner) =>
+        Build(type, place, degrees, owner, price: default, default);
 
     /// <summary>
     /// Builds a structure for a price, which is taken from <see cref="Items"/> and comes back if it is left out. Returns false, and does
     /// nothing, if there are fewer.
     /// </summary>
     public bool Build(string type, WorldPosition place, double degrees, PlayerId owner, string item, uint units) =>
-        Build(type, place, degrees, owner, (Content.ItemNamed(item).Id, units));
+        Build(type, place, degrees, owner, (Content.ItemNamed(item).Id, units), default);
 
     private protected abstract bool Build(
-        string type, WorldPosition place, double degrees, PlayerId owner, (ItemId Item, uint Units) price);
+        string type, WorldPosition place, double degrees, PlayerId owner, (ItemId Item, uint Units) price, Reply reply);
 }
 
 /// <summary>What a structure is, and how much it has suffered.</summary>

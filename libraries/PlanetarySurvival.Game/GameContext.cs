@@ -216,8 +216,7 @@ public abstract partial class GameContext
 
     /// <summary>
     /// Destroys the terrain in a ball, shortly after the handler. Like a player's dig, it is left out where something is built on the
-    /// ground, or where a handler of <see cref="GameBuilder.BeforeAction"/> refuses it. It counts as a message for each region that it
-    /// touches.
+    /// ground, or where a handler of <see cref="GameBuilder.BeforeAction"/> refuses it. It counts as one message.
     /// </summary>
     /// <param name="place">The centre, within <see cref="RangeMetresMax"/>.</param>
     /// <param name="radiusMetres">0.5 to 2.</param>

@@ -63,6 +63,7 @@ public sealed class GameDefinition
         var receivers = Handlers.Where(handler => handler is { Event: not null, Component: not null }).ToLookup(handler => (int)handler.Event!.Number);
         _messages = [.. Enumerable.Range(0, NumberCount).Select(number => receivers[number].ToArray())];
         HasBodySystems = types.Any(type => type != Players && type is { Motion: EntityMotion.None or EntityMotion.Rigid, Systems.Length: > 0 });
+        HasHoldableTypes = types.Any(type => type.IsHoldable);
     }
 
     /// <summary>See <see cref="IGame.Name"/>.</summary>
@@ -81,6 +82,8 @@ public sealed class GameDefinition
 
     /// <summary>Whether a structure or a rigid entity has a system.</summary>
     internal bool HasBodySystems { get; }
+
+    internal bool HasHoldableTypes { get; }
 
     internal bool HasHoldables { get; }
 

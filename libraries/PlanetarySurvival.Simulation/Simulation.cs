@@ -72,6 +72,7 @@ public sealed class Simulation
     private readonly Errands _errands;
     private readonly TerrainStage _terrain;
     private readonly DirectivePoll _directives;
+    private readonly ParcelPoll _parcels;
     private readonly StatusBoard _board;
     private readonly IsolationStage _isolation;
     private readonly IdleRegions _idleRegions;
@@ -125,9 +126,11 @@ public sealed class Simulation
         var openGround = new OpenGround(_world);
         var contents = new StructureContents(_world, networks, links);
         var construction = new Construction(_world, _structures, networks, _access);
+        var places = new PlaceEffects(_world, edits, openGround);
         var messages = new Messages(
-            _world, new MessageRoutes(_world, surroundings), new PlaceEffects(_world, edits, openGround),
-            new StructureEffects(_world, contents, construction));
+            _world, new MessageRoutes(_world, surroundings), places, new StructureEffects(_world, contents, construction));
+        _parcels = new ParcelPoll(_world);
+        Backlog = new Backlog(_world);
         var subscriptions = new Subscriptions(_world);
         _game = new GameStage(_world, surroundings, messages, _access, contents, _structures, subscriptions, _chat.Filters);
         _errands = new Errands(_world, edits, _game);
@@ -140,17 +143,18 @@ public sealed class Simulation
         var relay = new TransferRelay(_world);
         _teleports = new Teleports(_world, openGround, _game, _chat);
         _transferLinks = new TransferLinks(_world, relay);
-        _transfers = new TransferProtocol(_world, _errands, links, messages, _teleports, relay, _chat, _saves.Join);
+        _transfers = new TransferProtocol(_world, _errands, links, messages, places, _teleports, relay, _chat, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
         var deadlines = new DeadlineWatch(_world);
-        _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, contents, _game, deadlines, subscriptions);
+        _directives = new DirectivePoll(
+            _world, _sessions, _access, _chat, _teleports, networks, contents, _game, messages, deadlines, subscriptions);
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks, deadlines);
         _stages =
         [
             _idleRegions.SelectDue, _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step,
             new Absences(_world, _game).Step, _idleSeats.Step, entrances.Step, _teleports.Step,
             ApplyInputs, _bases.Step, _strays.Step, _piles.Step, MoveBodies, _game.Step, _errands.Step, _transfers.Step,
-            _handOver.Step, _saves.Step, _checkpointRequests.Step, _database.Step, _directives.Step,
+            _handOver.Step, _saves.Step, _checkpointRequests.Step, _database.Step, _directives.Step, _parcels.Step, Backlog.Step,
 
             // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
             _backups.Flush, NoteSafeStates, _transfers.SendDurableCloses, _ghosts.Step, _entityLists.Step,
@@ -416,6 +420,9 @@ public sealed class Simulation
     /// <summary>A <see cref="ProbeDatabase"/> ended.</summary>
     public void DatabaseProbed(DatabaseProbed answer) => _database.Probed(answer);
 
+    /// <summary>A <see cref="CollectParcels"/> ended.</summary>
+    internal void ParcelsCollected(ParcelsCollected answer) => _parcels.Collected(answer);
+
     /// <summary>The world runs this server's game from now on.</summary>
     internal void ActivateGame(RecordedComponents recorded = default)
     {
@@ -481,6 +488,8 @@ public sealed class Simulation
 
     /// <summary>What clients were shown in the last tick, and the neighbours' entities; for checks from outside.</summary>
     internal (Scene Scene, EntityCopies Copies) Shown => (_scene.Scene, _entities);
+
+    internal Backlog Backlog { get; }
 
     /// <summary>Null without a game or a <see cref="Stopwatch"/>.</summary>
     internal HandlerTimes? HandlerTimes =>

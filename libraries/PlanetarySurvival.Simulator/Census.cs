@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulator;
@@ -26,6 +27,8 @@ public sealed class Census
     /// <summary>What the players have received from the simulator's own shop.</summary>
     internal List<Stock> Grants { get; } = [];
 
+    internal IEnumerable<Message> Messages => Entities.Where(IsPending).Select(entity => BodilessFormat.Read(entity).Content!.Value);
+
     internal HashSet<ChunkId> EditedChunks { get; } = [];
 
     /// <summary>Returns a component of every player and entity that has it.</summary>
@@ -47,10 +50,9 @@ public sealed class Census
         where TMessage : unmanaged
     {
         var layout = _game!.LayoutOf<TMessage>(Layout.Roles.Message);
-        return Entities.Where(entity => IsPending(entity) && Letter.Of(entity).Number == layout.Number)
-            .Select(entity => Of(entity.Type, entity.Components));
+        return Messages.Where(message => message.Number == layout.Number).Select(message => Of(message.Payload, message.GameOffset));
 
-        TMessage Of(ushort type, EntityComponents message) => layout.Decode<TMessage>(Letter.PayloadOf(type, message));
+        TMessage Of(Payload payload, int offset) => layout.Decode<TMessage>(payload.Bytes[offset..]);
     }
 
     /// <summary>
@@ -69,7 +71,7 @@ public sealed class Census
         ? _places.TryGetValue(new PlayerId(id.Value), out var place) ? place : null
         : Entities.Find(entity => entity.Body.Id.Value == id.Value).Body.Place is var found && found != default ? found : null;
 
-    internal static bool IsPending(EntityRecord entity) => entity.Kind is RecordKind.Message or RecordKind.Timer;
+    internal static bool IsPending(EntityRecord entity) => !entity.HasBody && BodilessFormat.Read(entity).Content is not null;
 
     internal void Add(PlayerId player, WorldPosition place, in Inventory inventory, PlayerExtension extension)
     {

@@ -94,6 +94,9 @@ internal sealed partial class Database : ICheckpointTables
         foreach (var row in _lumps.Keys.Where(row => (save.IsRewrite || ids.Contains(row.Entity)) && row.Cell.Overlaps(save.Region)).ToArray())
             _lumps.Remove(row);
         foreach (var lump in save.Entities.Where(lump => lump.State is not null))
+        {
             _lumps.Add((lump.Cell, lump.Id), lump with { WakeTime = StoredRows.WakeTimeOf(lump) });
+            Parcels.Write(lump);
+        }
     }
 }

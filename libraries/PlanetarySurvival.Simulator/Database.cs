@@ -51,6 +51,8 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     public List<Mail> Mail { get; } = [];
 
+    public ParcelRows Parcels { get; } = new();
+
     /// <summary>The components that <c>world_content</c> has as given up.</summary>
     public HashSet<byte> GivenUp { get; } = [];
 
@@ -100,7 +102,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     public Action Snapshot()
     {
         return Of(_players) + Of(_fences) + Of(_notes) + Of(_held) + Of(_made) + Of(_chunks) + Of(_lumps) + Of(_worldClock) + Of(Mail) +
-            Of(GivenUp);
+            Of(GivenUp) + Of(Parcels.All);
 
         static Action Of<T>(ICollection<T> table)
         {
@@ -214,9 +216,9 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>As <c>CheckpointsSql.DueCells</c>.</summary>
     public List<RegionId> DueCells(DeadlinePage page) =>
     [
-        .. _lumps.Values.Where(row => row.WakeTime.DueAt <= page.DueBy || row.WakeTime.ExpiresAt <= page.ExpiredBy)
-            .Where(row => (long)row.Cell.Packed > page.AfterKey).Select(row => row.Cell).Distinct()
-            .OrderBy(cell => (long)cell.Packed).Take(DeadlinePage.CellsMax),
+        .. _lumps.Values.Where(row => row.WakeTime.DueAt <= page.DueBy || row.WakeTime.ExpiresAt <= page.ExpiredBy).Select(row => row.Cell)
+            .Union(Parcels.Waiting.Where(row => row.DueAt <= page.ExpiredBy).Select(row => row.Cell))
+            .Where(cell => (long)cell.Packed > page.AfterKey).OrderBy(cell => (long)cell.Packed).Take(DeadlinePage.CellsMax),
     ];
 
     /// <summary>As <c>RegionTable.ReadChunksAsync</c>.</summary>

@@ -169,6 +169,8 @@ internal sealed partial class GameServerProcess : Process
         _simulation.ActivateGame(new RecordedComponents(default, givenUp));
         GiveUpInTime(givenUp);
         _simulation.Transaction?.Committed = (region, effects) => GameLedger.Note(region, effects, _mesh.Game!.Game);
+        _simulation.Transaction?.AfterHandler = _mesh.Deliveries.AfterHandler;
+        World.Undelivered = pending => _mesh.Deliveries.OnUndelivered(World, _simulation.Transaction!, pending);
         World.ExpiresEarly = _mesh.ExpiresEarly;
     }
 
@@ -348,6 +350,9 @@ internal sealed partial class GameServerProcess : Process
             case HandlerLogged line:
                 _mesh.Time.Tell($"{line.Handler} on {line.Entity}: {line.Text}");
                 break;
+            case HandlerFailed { Cause: Deliveries.InjectedFailure }:
+                _mesh.Count("handlers failed by the simulator");
+                break;
             case HandlerFailed { Cause: HandlerOverrunException } when _mesh.Game!.HasEndlessHandlers:
                 _mesh.Count("endless handlers");
                 break;
@@ -380,6 +385,10 @@ internal sealed partial class GameServerProcess : Process
             case LoadDirectives load:
                 _mesh.Database.Ask(
                     this, () => _mesh.Teleports.Read(load), answer => _arrived.Enqueue(() => _simulation.DirectivesLoaded(new DirectivesLoad(load, answer))));
+                break;
+            case CollectParcels collect:
+                _mesh.Database.Ask(this, () => _mesh.Database.Parcels.Collect(collect), rows => _arrived.Enqueue(
+                    () => _simulation.ParcelsCollected(new(collect, rows))));
                 break;
             case StoreReport report:
                 _mesh.Database.Ask(this, () => _mesh.Database.Store(report), stored => _arrived.Enqueue(

@@ -2,8 +2,10 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Bodies;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Voxels;
 
@@ -123,9 +125,12 @@ internal sealed class Matter(WholeMesh mesh)
 
     private IEnumerable<PlayerId> Carriers() => mesh.Players.Where(player => player.Role != Role.Gatherer).Select(player => player.Id);
 
-    // The source keeps an item drop until it hears the answer, and it counts at the target from the arrival on.
-    private static bool HasArrived(EntityRecord entity, OwnedRegion source, OwnedRegion[] all) => source.Transfers.Outgoing.Values.Any(transfer =>
-        transfer.Traveller == Traveller.Of(entity.Body.Id) &&
+    // The source keeps an item drop until it hears the answer, and it counts at the target from the arrival on. So do its timers.
+    private static bool HasArrived(EntityRecord entity, OwnedRegion source, OwnedRegion[] all) => source.Transfers.Outgoing.Count > 0 &&
+        HasArrived(!entity.HasBody && BodilessFormat.Read(entity) is GameTimer { Carrier: { } id } ? id : entity.Body.Id, source, all);
+
+    private static bool HasArrived(BodyId entity, OwnedRegion source, OwnedRegion[] all) => source.Transfers.Outgoing.Values.Any(transfer =>
+        transfer.Traveller == Traveller.Of(entity) &&
         all.Any(target => target.Id.Overlaps(transfer.Target) && target.Transfers.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
 
     private OwnedRegion WithTransfers(RegionId id, JournalNote checkpoint)
@@ -141,6 +146,7 @@ internal sealed class Matter(WholeMesh mesh)
             mesh.Observer.Lost($"I3: {who} {_oldChunksFound} of {OldChunks} old edited chunks");
         _oldChunksFound = 0;
 
+        mesh.Database.Parcels.AddTo(census.Entities);
         var expected = _given;
         foreach (var drop in Spawned)
             Add(ref expected, drop.Items(mesh.Content));

@@ -144,7 +144,7 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
     {
         var reader = new WireReader(commit[(1 + TransferId.Size + sizeof(ulong))..]);
         if (commit[0] == (byte)PeerFrameKind.EntityCommit && EntityFormat.Read(ref reader) is { Motion: not EntityMotion.None } entity)
-            count?.Invoke(entity.IsMessage ? "commits of messages between servers" : "commits of game entities between servers");
+            count?.Invoke(!entity.HasBody ? "commits of messages between servers" : "commits of game entities between servers");
     }
 
     private static RegionId Region(ref WireReader reader) => RegionId.TryUnpack(reader.UInt64(), out var region) ? region : default;

@@ -34,6 +34,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
             CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport, Grant, Grant,
             StallTick, PoisonState, DeployBadBuild, Starve, Flap, SetClock, SetSeveralClocks, TeleportIntoOutage, ChangeLink, StallLink,
             .. withDisasters ? new Action[] { LoseDisk, CorruptDisk, LoseMachine, Restore, LoseCloudRegion } : [],
+            .. _mesh.Game is null ? [] : new Action[] { CloseRegion, SwitchOffHandler, FailHandler },
         ];
         var shares = all.Distinct().ToDictionary(fault => fault, _ => Shares[_time.Pick(Shares.Length)]);
 

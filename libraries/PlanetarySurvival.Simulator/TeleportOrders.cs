@@ -46,8 +46,6 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         Mail = mesh.Mailbox.Read(load),
         Copies = mesh.Database.Read(load.Subscribed),
         DueCells = load.Deadlines is { } page ? mesh.Database.DueCells(page) : [],
-        Places = load.Sought.Where(player => mesh.Database.Find(player) is not null)
-            .ToDictionary(player => player, player => mesh.Database.Find(player)!.Place),
     };
 
     public FinishTeleport Finish(FinishTeleport finish)

@@ -27,6 +27,8 @@ internal sealed partial class WholeMesh
 
     public Mailbox Mailbox { get; }
 
+    public Deliveries Deliveries => field ??= new(this);
+
     /// <summary>The build that a server starts with now.</summary>
     public GameDefinition? NextBuild() => Game?.Previous is { } previous && !_isUpgraded && Time.Chance(0.6) ? previous : Game?.Game;
 

@@ -103,6 +103,7 @@ internal sealed partial class WholeMesh
             RunUntil(Recovery, Troubles, "the rolling update does not end");
         }
 
+        RunUntil(Healing, Deliveries.Watch(), "there is no end of");
         _isOperatorPresent = false;
     }
 

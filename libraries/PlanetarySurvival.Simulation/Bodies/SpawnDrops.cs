@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Bodies;
 

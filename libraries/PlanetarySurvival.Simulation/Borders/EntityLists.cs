@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Borders;
 

@@ -15,7 +15,7 @@ namespace PlanetarySurvival.Simulation.Directing;
 /// <summary>Polls the database for <see cref="Directives"/>, and hands each kind to the stage that acts on it.</summary>
 internal sealed class DirectivePoll(
     ServerWorld world, ClientSessions sessions, Access access, ChatStage chat, Teleports teleports, MachineNetworks networks,
-    StructureContents structures, GameStage game, DeadlineWatch deadlines, Subscriptions subscriptions)
+    StructureContents structures, GameStage game, Messages messages, DeadlineWatch deadlines, Subscriptions subscriptions)
 {
     private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
 
@@ -40,7 +40,7 @@ internal sealed class DirectivePoll(
         access.HasNewOwner = false;
         UpdateRequest();
         var page = deadlines.NextPage();
-        _isInFlight = page is not null || _request is not { Players: [], Owners: [], Regions: [], Sought: [] };
+        _isInFlight = page is not null || _request is not { Players: [], Owners: [], Regions: [] };
         if (_isInFlight)
             world.Output.Requests.Add(page is null ? _request : _request with { Deadlines = page });
     }
@@ -55,12 +55,14 @@ internal sealed class DirectivePoll(
 
         access.Loaded(load.Request.Owners, directives.Friends, _askedAt);
         MailDelivery.Deliver(world, directives.Mail);
-        world.Destinations.Located(load.Request.Sought, directives.Places);
         subscriptions.Loaded(load.Request.Subscribed, directives.Copies, _askedAt);
         if (load.Request.Deadlines is not null)
             deadlines.Loaded(directives.DueCells);
-        if (directives.Removals.Count > 0)
-            Remove(directives.Removals);
+        if (directives.Removals.Count == 0)
+            return;
+
+        Remove(directives.Removals);
+        messages.Cancel(directives.Removals);
     }
 
     // The last request is sent again as long as it is right, which allocates nothing.
@@ -83,19 +85,17 @@ internal sealed class DirectivePoll(
         _regions.Clear();
         foreach (var region in world.Regions)
         {
-            if (region.Entities.ActiveCount > 0)
+            if (region.Entities.Count > 0)
                 _regions.Add(region.Id);
         }
 
         var regions = Shared(_regions, _request.Regions);
-        var sought = Shared(world.Destinations.Sought, _request.Sought);
 
         _rows.Clear();
         subscriptions.AddWanted(_rows);
         var rows = Shared(_rows, _request.Subscribed);
-        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions || sought != _request.Sought ||
-            rows != _request.Subscribed)
-            _request = new LoadDirectives(players, owners, regions) { Sought = sought, Subscribed = rows };
+        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions || rows != _request.Subscribed)
+            _request = new LoadDirectives(players, owners, regions) { Subscribed = rows };
     }
 
     private static IReadOnlyList<T> Shared<T>(HashSet<T> now, IReadOnlyList<T> last)

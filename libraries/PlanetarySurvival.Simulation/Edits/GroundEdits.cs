@@ -34,7 +34,7 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
         unearned = 0;
         if (IsBuiltOn(ball))
             return ActionRefusal.Blocked;
-        if (region.Paging.PagedOut.IsNear(ball.From))
+        if (!region.Paging.TryUse(ball.From))
             return ActionRefusal.TooSoon;
         if (!TerrainEdits.WouldDig(world.Field, ball, FullStrength, region.Id))
             return ActionRefusal.Nothing;
@@ -51,7 +51,7 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
     {
         if (IsBuiltOn(ball))
             return ActionRefusal.Blocked;
-        if (region.Paging.PagedOut.IsNear(ball.From))
+        if (!region.Paging.TryUse(ball.From))
             return ActionRefusal.TooSoon;
 
         _changes.Clear();

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Transfers;
@@ -22,6 +23,7 @@ internal static class Checkpoints
         if (isRewrite)
             AddEverything(region, world, rows);
 
+        AddMovedTimers(region);
         var transfers = OpenTransfers.Of(region);
         if (rows.Count + unsaved.Needs.Count == 0 && !unsaved.Any && !allPlayers && !durability.AreJournalsUnsaved && !region.Dependencies.IsAwaited &&
             durability.SavedTransfers?.AsSpan().SequenceEqual(transfers) == true)
@@ -74,6 +76,22 @@ internal static class Checkpoints
             region.Unsaved.Entities.TryAdd(region.Entities[row].Body.Id, region.Log.Number);
     }
 
+    // Otherwise a split would part a timer from its entity.
+    private static void AddMovedTimers(OwnedRegion region)
+    {
+        foreach (var id in region.Bodiless.Timers.Count > 0 ? region.Unsaved.Entities.Keys.ToArray() : [])
+        {
+            foreach (var timer in region.Bodiless.Timers.AttachedTo(id))
+            {
+                if (timer.SavedCell != CellOf(region, timer))
+                    region.Unsaved.Entities[timer.Id] = region.Log.Number;
+            }
+        }
+    }
+
+    private static RegionId CellOf(OwnedRegion region, GameTimer timer) => region.Id.PartAt(
+        timer.Carrier is { } id && region.Entities.TryGet(id, out var carrier) ? carrier.Body.Place : timer.Place, RegionId.LevelMax);
+
     public static PlayerSave Row(in PlayerRecord player, bool online)
     {
         var place = WorldPosition.From(player.Region.Origin, player.Body.Position);
@@ -98,8 +116,9 @@ internal static class Checkpoints
         var state = entity.SizeBound() <= 2048 ? stackalloc byte[entity.SizeBound()] : new byte[entity.SizeBound()];
         var writer = new WireWriter(state);
         entity.Write(ref writer);
-        return new EntitySave(id.Value, state[..writer.Length].ToArray(),
-            region.Id.PartAt(entity.Body.Place, RegionId.LevelMax))
-        { DroppedBy = entity.DroppedBy };
+        var cell = region.Bodiless.Timers.Find(id) is { } timer
+            ? timer.SavedCell = CellOf(region, timer)
+            : region.Id.PartAt(entity.Body.Place, RegionId.LevelMax);
+        return new EntitySave(id.Value, state[..writer.Length].ToArray(), cell) { DroppedBy = entity.DroppedBy };
     }
 }

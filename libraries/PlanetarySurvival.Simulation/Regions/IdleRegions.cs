@@ -52,7 +52,8 @@ internal sealed class IdleRegions(ServerWorld world, Vicinity vicinity)
     private static bool IsAtRest(OwnedRegion region) => region is
     {
         Players.Count: 0,
-        Entities: { IsAtRest: true, Game: { AwakeCount: 0, HasBusyMessages: false } },
+        Entities: { IsAtRest: true, Game.AwakeCount: 0 },
+        Bodiless: { Messages.Count: 0, Owed.Count: 0 },
         Transfers: { Outgoing.Count: 0, Outcomes.Count: 0, Closing.Count: 0, QueuedDrops.Count: 0 },
         Paging.IsIdle: true,
     };

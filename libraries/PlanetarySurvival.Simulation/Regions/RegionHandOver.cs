@@ -140,7 +140,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
 
     private bool FitsOneRegion() =>
         _group.Sum(part => part.Entities.DropCount) <= RegionEntities.CountMax && _group.Sum(part => part.Entities.StructureCount) <= RegionEntities.CountMax &&
-        _group.Sum(part => part.Entities.Game.Weight) <= RegionEntities.CountMax;
+        _group.Sum(part => part.Entities.GameWeight) <= RegionEntities.CountMax;
 
     /// <summary>Whoever has the parts later could not answer for a transfer that names this region.</summary>
     private static bool CanBeSealed(OwnedRegion region) =>

@@ -61,7 +61,7 @@ internal sealed class GameStage(
             messages.Flush();
             if (game.Replacements.Length > 0)
                 Sweep(region, game);
-            Transaction.Loot.Step(region);
+            Transaction.Loot.Step(region, Transaction);
         }
 
         _walkers.SearchPaths();

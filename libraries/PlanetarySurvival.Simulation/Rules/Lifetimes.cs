@@ -24,8 +24,7 @@ internal static class Lifetimes
         {
             // One that is being transferred expires where it ends up.
             var entity = entities[row];
-            if (entity.ExpiresAt <= now && expired?.Count != RemovalsMax &&
-                (!entity.HasBody || region.TryGetResident(entity.Body.Id, out _)))
+            if (entity.ExpiresAt <= now && expired?.Count != RemovalsMax && region.TryGetResident(entity.Body.Id, out _))
                 (expired ??= []).Add(entity);
             else
                 entities.NextExpiry = Math.Min(entities.NextExpiry, entity.ExpiresAt);
@@ -35,11 +34,10 @@ internal static class Lifetimes
         {
             var (id, isGoods) = (expired[i].Body.Id, !expired[i].IsOfGame);
             entities.TryGet(id, out var entity);
-            var effects = isGoods ? new GameEffects { Taken = entity.Items(world.Content) } : new GameEffects { Despawned = 1 };
             if (isGoods || (entity.TypeIn(world.Game!) is null && entity.Items(world.Content).IsEmpty))
             {
                 entities.Remove(id);
-                transaction.Committed?.Invoke(region, effects);
+                Report(region, world, transaction, isGoods ? new() { Taken = entity.Items(world.Content) } : new() { Despawned = 1 });
             }
             else if (!transaction.TryExpire(region, entity))
             {
@@ -47,10 +45,16 @@ internal static class Lifetimes
                 continue;
             }
 
-            foreach (var (item, units) in effects.Taken)
-                world.Output.Requests.Add(new Expired(world.Content.FindItem(item)?.Name ?? $"#{item.Number}", units, IsItem: true));
-            if (effects.Despawned > 0)
+            if (!isGoods)
                 world.Output.Requests.Add(new Expired(entity.TypeIn(world.Game!)?.Name ?? $"#{entity.Type}", 1, IsItem: false));
         }
+    }
+
+    /// <summary>Accounts for what has expired without a handler.</summary>
+    public static void Report(OwnedRegion region, ServerWorld world, Transaction transaction, in GameEffects effects)
+    {
+        transaction.Committed?.Invoke(region, effects);
+        foreach (var (item, units) in effects.Taken)
+            world.Output.Requests.Add(new Expired(world.Content.FindItem(item)?.Name ?? $"#{item.Number}", units, IsItem: true));
     }
 }

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 
@@ -16,50 +17,50 @@ internal sealed class Loot(ServerWorld world)
     /// <summary>From this many on, further items join the nearest of their type, however far that is.</summary>
     private const int OwedPlacesMax = 256;
 
-    /// <summary>The caller ensures that the region has room for one more message.</summary>
-    public void PutDown(OwnedRegion region, OwedItems items, WorldPosition place, int dropsMax)
+    /// <summary>The caller ensures that the region has room for more owed items.</summary>
+    public void PutDown(OwnedRegion region, Pile items, WorldPosition place, int dropsMax)
     {
         for (var i = 0; i < Math.Min(dropsMax, PileMax) && items.Units > 0; i++)
             TryDropSome(region, ref items, place);
         if (items.Units == 0)
             return;
 
-        if (Nearest(region, items, place) is { } earlier)
-        {
-            var owed = OwedItems.Of(earlier.Record.Components);
-            Change(region, earlier, new OwedItems(items.Item, items.Units + owed.Units, Math.Max(items.ExpiresAt, owed.ExpiresAt)));
-            return;
-        }
-
-        region.Entities.Insert(items.At(place, region.NextBody()));
+        if (Nearest(region, items, place) is { Pile: var owed } earlier)
+            Change(region, earlier, new Pile(items.Item, items.Units + owed.Units, Math.Max(items.ExpiresAt, owed.ExpiresAt)));
+        else
+            region.Bodiless.Put(new OwedItems(region.NextBody(), place, items));
     }
 
-    /// <summary>Tries one item drop for each place once a second.</summary>
-    public void Step(OwnedRegion region)
+    /// <summary>Tries one item drop for each place once a second. Owed items expire like item drops.</summary>
+    public void Step(OwnedRegion region, Transaction transaction)
     {
-        var pending = region.Entities.Game;
         const int period = ProtocolLimits.TickRate;
-        for (var row = (int)(world.Tick % period); pending.OwedCount > 0 && row < pending.Messages.Length; row += period)
+        for (var row = (int)(world.Tick % period); row < region.Bodiless.Owed.Count; row += period)
         {
-            if (pending.Messages[row] is not { Record.Kind: RecordKind.OwedItems } entity)
-                continue;
-
-            var (items, place) = (OwedItems.Of(entity.Record.Components), entity.Record.Body.Place);
-            if (region.Entities.DropCount < DropShares.LootMax(items.ExpiresAt) && PileAt(region, items, place) < PileMax &&
-                TryDropSome(region, ref items, place))
-                Change(region, entity, items);
+            var owed = region.Bodiless.Owed.All[row];
+            var items = owed.Pile;
+            if (items.ExpiresAt <= world.RunningTime.ToUnixTimeSeconds())
+            {
+                region.Bodiless.Remove(owed.Id);
+                Lifetimes.Report(region, world, transaction, new GameEffects { Taken = owed.Items });
+            }
+            else if (region.Entities.DropCount < DropShares.LootMax(items.ExpiresAt) && PileAt(region, items, owed.Place) < PileMax &&
+                TryDropSome(region, ref items, owed.Place))
+            {
+                Change(region, owed, items);
+            }
         }
     }
 
-    private static void Change(OwnedRegion region, GameEntity entity, in OwedItems items)
+    private static void Change(OwnedRegion region, OwedItems owed, in Pile items)
     {
         if (items.Units == 0)
-            region.Entities.Remove(entity.Record.Body.Id);
+            region.Bodiless.Remove(owed.Id);
         else
-            region.Entities.Change(items.At(entity.Record.Body.Place, entity.Record.Body.Id));
+            region.Bodiless.Put(new OwedItems(owed.Id, owed.Place, items));
     }
 
-    private static int PileAt(OwnedRegion region, in OwedItems items, WorldPosition place)
+    private static int PileAt(OwnedRegion region, in Pile items, WorldPosition place)
     {
         var count = 0;
         for (var row = 0; row < region.Entities.FreeCount; row++)
@@ -72,17 +73,16 @@ internal sealed class Loot(ServerWorld world)
         return count;
     }
 
-    private static GameEntity? Nearest(OwnedRegion region, in OwedItems items, WorldPosition place)
+    private static OwedItems? Nearest(OwnedRegion region, in Pile items, WorldPosition place)
     {
-        var nearest = default(GameEntity);
-        var metres = region.Entities.Game.OwedCount < OwedPlacesMax ? 0.5 : double.MaxValue;
-        foreach (var entity in region.Entities.Game.Messages)
+        var nearest = default(OwedItems);
+        var metres = region.Bodiless.Owed.Count < OwedPlacesMax ? 0.5 : double.MaxValue;
+        foreach (var owed in region.Bodiless.Owed.All)
         {
-            if (entity.Record.Kind == RecordKind.OwedItems && OwedItems.Of(entity.Record.Components) is var owed &&
-                owed.Item == items.Item && owed.Units <= uint.MaxValue - items.Units &&
-                entity.Record.Body.Place.DistanceMetres(place) is var to && to < metres)
+            if (owed.Pile.Item == items.Item && owed.Pile.Units <= uint.MaxValue - items.Units &&
+                owed.Place.DistanceMetres(place) is var to && to < metres)
             {
-                nearest = entity;
+                nearest = owed;
                 metres = to;
             }
         }
@@ -90,7 +90,7 @@ internal sealed class Loot(ServerWorld world)
         return nearest;
     }
 
-    private bool TryDropSome(OwnedRegion region, ref OwedItems items, WorldPosition place)
+    private bool TryDropSome(OwnedRegion region, ref Pile items, WorldPosition place)
     {
         var units = Math.Min(items.Units, Ruins.UnitsPerDrop(items.Item, world.Content));
         var drop = EntityRecord.AtRest(region.NextBody(), items.Item, units, place, world.Content).ExpiringAt(items.ExpiresAt);

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Space;
 
@@ -94,23 +95,21 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
     // False if nothing is left to do for the cell in this round.
     private bool TryRunOne(in Cell cell, ReadOnlySpan<Handler> rules, Messages messages)
     {
-        if (world.RegionAround(RegionId.At(cell.Centre, RegionId.LevelMax)) is not { IsAuthoritative: true } region ||
-            region.Entities.Game.Dormant.All.Count >= DormantRecords.RestoredMax)
+        if (world.RegionAround(RegionId.At(cell.Centre, RegionId.LevelMax)) is not { IsAuthoritative: true } region)
             return false;
 
         foreach (var rule in rules)
         {
-            if (VisitedCells.Has(region.Entities, cell, rule.Number) || _retryTicks.ContainsKey((cell.Id, rule.Number)))
+            if (VisitedCells.Has(region.Bodiless.Visits, cell, rule.Number) || _retryTicks.ContainsKey((cell.Id, rule.Number)))
                 continue;
 
-            var visits = VisitedCells.With(region.Entities, cell, rule.Number);
-            var refusal = messages.Transaction!.Run(region, visits, [rule], new Trigger { Event = PlayerEvent.FirstVisit, Cell = cell });
+            var visits = VisitedCells.With(region.Bodiless.Visits, cell, rule.Number);
+            var trigger = new Trigger { Event = PlayerEvent.FirstVisit, Cell = cell };
+            var refusal = messages.Transaction!.Run(region, EntityRecord.Bodiless(visits.Id, visits.Place), [rule], trigger);
             if (refusal != ActionRefusal.None)
                 _retryTicks[(cell.Id, rule.Number)] = world.Tick + (refusal == ActionRefusal.TooSoon ? 0 : RetryTicks);
-            else if (region.Entities.Contains(visits.Body.Id))
-                region.Entities.Change(visits);
             else
-                region.Entities.Insert(visits);
+                region.Bodiless.Put(visits);
             messages.Flush();
             return true;
         }

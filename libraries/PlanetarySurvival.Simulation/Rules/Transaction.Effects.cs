@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
@@ -28,8 +29,6 @@ internal sealed partial class Transaction
     private bool IsFree => _entity.IsOfGame && _self.NamedType == 0;
 
     private string SelfName => _type?.Name ?? (IsFirstVisit ? "a cell" : "an undelivered message");
-
-    private int RoomForRecords => RegionEntities.RestoredMax - _region.Entities.Game.Count - _putDown.Count;
 
     public override void Despawn()
     {
@@ -77,7 +76,7 @@ internal sealed partial class Transaction
         if (_player is not null)
             _destination = new Teleport(0, place, IsToSpawn: false);
         else
-            Order(LetterKind.Move, _self.Place, new PlaceOrder(place));
+            Send(Order(MessagePurpose.Move, _self, new PlaceOrder(place).Write(stackalloc byte[PlaceOrder.Bytes]), default), "a teleport");
     }
 
     public override void Respawn() => _destination = new Teleport(0, world.Options.SpawnPlace(world.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
@@ -125,13 +124,12 @@ internal sealed partial class Transaction
         if (component is not null)
             AwaitReplacement(component);
 
-        var room = kind.Motion == EntityMotion.Rigid ? _region.Entities.RoomForDrops : _region.Entities.RoomForEntities - Outbox.Count - _sent.Count;
+        var room = kind.Motion == EntityMotion.Rigid ? _region.Entities.RoomForDrops : _region.Entities.RoomForEntities;
         if (IsFirstVisit && !MayPopulate(place, room - _created.Count))
             return default;
 
         var centre = DoubleVector.From(kind.Motion == EntityMotion.Walking ? Vertical.Above(place, 1) : place);
-        if (!HasRoom(Math.Min(room, RoomForRecords - Outbox.Count - _sent.Count), place) ||
-            world.Structures.ClosedRoomAround(centre, DoubleVector.From(Middle)) is not null)
+        if (!HasRoom(room, place) || world.Structures.ClosedRoomAround(centre, DoubleVector.From(Middle)) is not null)
             return default;
 
         Span<byte> block = stackalloc byte[ComponentBlock.EntityBytesMax];

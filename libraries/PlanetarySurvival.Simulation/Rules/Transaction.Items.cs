@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -17,7 +18,7 @@ internal sealed partial class Transaction
 
     public override Stock Items => OwnItems;
 
-    public override Stock Received => _trigger.Letter?.Items ?? default;
+    public override Stock Received => _trigger.Message is { Units: > 0 } message ? new Stock { [message.Item] = message.Units } : default;
 
     private ref Stock OwnItems
     {
@@ -72,7 +73,7 @@ internal sealed partial class Transaction
 
     private void ReceiveItems()
     {
-        if (_trigger.Letter is { Units: > 0 } letter && !GrantLimit.TryAdd(ref OwnItems, letter.Item, letter.Units))
+        if (_trigger.Message is { Units: > 0 } message && !GrantLimit.TryAdd(ref OwnItems, message.Item, message.Units))
             _refusal = ActionRefusal.Full;
     }
 
@@ -84,7 +85,7 @@ internal sealed partial class Transaction
             return;
 
         // A named entity has no ground to put them on.
-        var mustKeep = _self.NamedType > 0 && _trigger.Letter is { Kind: LetterKind.Returned };
+        var mustKeep = _self.NamedType > 0 && _trigger.Message is { Purpose: MessagePurpose.Returned };
         foreach (var (item, units) in OwnItems)
         {
             var kept = isLeaving ? 0 : mustKeep || _type is { ItemKinds: > 0 } ? units : Math.Min(units, _itemsBefore[item]);
@@ -129,9 +130,9 @@ internal sealed partial class Transaction
     private void PutDown(ItemId item, uint units)
     {
         RequirePlace("Putting items down");
-        if (RoomForRecords <= Outbox.Count + _sent.Count + _created.Count)
-            throw Exceeded("puts down items in a region that owes over a thousand types of items already");
+        if (_region.Bodiless.Owed.Count + _putDown.Count >= OwedItems.CountMax)
+            AwaitRoom("items on the ground", "its region owes too many already");
 
-        _putDown.Add(new OwedItems(item, units, world.LootExpiry));
+        _putDown.Add(new Pile(item, units, world.LootExpiry));
     }
 }

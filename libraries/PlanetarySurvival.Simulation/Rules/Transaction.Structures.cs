@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Queries;
@@ -52,13 +53,26 @@ internal sealed partial class Transaction
         return isAllowed == true;
     }
 
-    public override void Damage(Entity structure, uint points, PlayerId by) => Order(LetterKind.Damage, structure, new(points, by));
+    public override void Damage(Entity structure, uint points, PlayerId by) => Order(StructureChange.Damage, structure, points, by, default);
 
-    public override void Mend(Entity structure, uint points, PlayerId by) => Order(LetterKind.Mend, structure, new(points, by));
+    public override void Mend(Entity structure, uint points, PlayerId by) => Order(StructureChange.Mend, structure, points, by, default);
 
-    public override void Remove(Entity structure, PlayerId by) => Order(LetterKind.Remove, structure, new(0, by));
+    public override void Remove(Entity structure, PlayerId by) => Order(StructureChange.Remove, structure, 0, by, default);
 
-    private protected override bool Build(string type, WorldPosition place, double degrees, PlayerId owner, (ItemId Item, uint Units) price)
+    private protected override void Order(StructureChange change, in Entity structure, uint points, PlayerId by, Reply reply)
+    {
+        if (structure.Id is { IsNone: true } or { IsPlayer: true })
+            throw new ArgumentException($"{change} needs a structure.", nameof(structure));
+
+        CountRange(structure.Place.DistanceMetres(_self.Place));
+        var purpose = change == StructureChange.Damage ? MessagePurpose.Damage
+            : change == StructureChange.Mend ? MessagePurpose.Mend
+            : MessagePurpose.Remove;
+        Order(purpose, structure, new StructureOrder(points, by), default, reply);
+    }
+
+    private protected override bool Build(
+        string type, WorldPosition place, double degrees, PlayerId owner, (ItemId Item, uint Units) price, Reply reply)
     {
         CountRange(place.DistanceMetres(_self.Place));
         var kind = Content.Structures.FirstOrDefault(kind => kind.Name == type) ??
@@ -74,21 +88,13 @@ internal sealed partial class Transaction
         var yaw = (ushort)(long)Math.Round(degrees % 360 / 360 * 65536);
         var foot = GroundQueries.TryFloor(world.Field, place, BuildRules.FloorMetresMax, out var floor) ? floor : place;
         var site = new Entity { Place = BuildRules.Standing(kind, default, foot, yaw).Place };
-        Order(LetterKind.Build, site, new StructureOrder(kind.Item.Number, owner, yaw, foot), price);
+        Order(MessagePurpose.Build, site, new StructureOrder(kind.Item.Number, owner, yaw, foot), price, reply);
         return true;
     }
 
-    private void Order(LetterKind kind, in Entity structure, in StructureOrder order, (ItemId Item, uint Units) price = default)
+    private void Order(MessagePurpose purpose, in Entity structure, in StructureOrder order, (ItemId Item, uint Units) price, Reply reply)
     {
-        RequirePlace(kind.ToString());
-        if (kind != LetterKind.Build)
-        {
-            if (structure.Id is { IsNone: true } or { IsPlayer: true })
-                throw new ArgumentException($"{kind} needs a structure.", nameof(structure));
-            CountRange(structure.Place.DistanceMetres(_self.Place));
-        }
-
-        var letter = new Letter(kind, 0, structure, _self, PostedExpiry) { Item = price.Item, Units = price.Units };
-        Send(letter, order.Write(stackalloc byte[StructureOrder.Bytes]), "an order for a structure");
+        var message = Order(purpose, structure, order.Write(stackalloc byte[StructureOrder.Bytes]), reply);
+        Send(message with { Item = price.Item, Units = price.Units }, "an order for a structure");
     }
 }

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
@@ -25,8 +26,8 @@ internal sealed partial class Transaction(
     private readonly ComponentScratch _components = new();
     private readonly byte[] _payload = new byte[Layout.ComponentBytesMax];
     private readonly List<EntityRecord> _created = [];
-    private readonly List<EntityRecord> _sent = [];
-    private readonly List<OwedItems> _putDown = [];
+    private readonly List<Message> _sent = [];
+    private readonly List<Pile> _putDown = [];
     private OwnedRegion _region = null!;
     private Player? _player;
     private EntityRecord _entity;
@@ -44,7 +45,7 @@ internal sealed partial class Transaction(
     private InvalidOperationException? _exceeded;
 
     /// <summary>The messages of committed handlers. <see cref="Messages"/> delivers or logs them before the tick ends.</summary>
-    public Queue<(OwnedRegion Region, EntityRecord Message)> Outbox { get; } = new();
+    public Queue<(OwnedRegion Region, Message Message)> Outbox { get; } = new();
 
     public Overruns Overruns => field ??= new(world);
 
@@ -62,12 +63,19 @@ internal sealed partial class Transaction(
     /// <summary>The name of the handler that runs now. Other threads may read it.</summary>
     public string? Running { get; private set; }
 
+    /// <summary>Whether the last run has ended because a handler threw or is switched off.</summary>
+    public bool HasFailed { get; private set; }
+
     /// <summary>Called after a handler with effects has committed, in time for entries of the same log frame.</summary>
     public Action<OwnedRegion, GameEffects>? Committed { get; set; }
+
+    /// <summary>Lets the simulator fail a handler.</summary>
+    public Action<Handler>? AfterHandler { get; set; }
 
     /// <summary>Runs those of the handlers whose component a player has. Returns why nothing changed, if so.</summary>
     public ActionRefusal Run(Player player, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
     {
+        HasFailed = false;
         if (world.HeldPlayers.Contains(player.Id))
             return ActionRefusal.TooSoon;
 
@@ -81,7 +89,7 @@ internal sealed partial class Transaction(
         return Run(handlers, trigger, payload);
     }
 
-    /// <summary>The same for an entity that is not leaving its region, for a message that has expired, or for a cell.</summary>
+    /// <summary>The same for an entity that is not leaving its region, for an undelivered message, or for a cell.</summary>
     public ActionRefusal Run(
         OwnedRegion region, in EntityRecord entity, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
     {
@@ -102,14 +110,16 @@ internal sealed partial class Transaction(
     /// <summary>Writes a line of the mesh's own to the handlers' log.</summary>
     public void Report(string subject, EntityId entity, string text) => _log.Write(subject, entity, text);
 
-    /// <summary>Asks the game whether an order may be carried out.</summary>
-    public ActionRefusal Ask(OwnedRegion region, in EntityRecord message, in BuiltInAction action)
+    /// <summary>Asks the game whether an order may be carried out. It waits for a handler that fails.</summary>
+    public ActionRefusal Ask(OwnedRegion region, in Message order, in BuiltInAction action)
     {
         if (Game.HandlersOf(PlayerEvent.BeforeAction) is not { IsEmpty: false } checks)
             return ActionRefusal.None;
 
         surroundings.Refresh();
-        return Run(region, message, checks, new Trigger { Event = PlayerEvent.BeforeAction, BuiltIn = action });
+        var trigger = new Trigger { Event = PlayerEvent.BeforeAction, BuiltIn = action };
+        var refusal = Run(region, EntityRecord.Bodiless(order.Id, order.To.Place), checks, trigger);
+        return HasFailed ? ActionRefusal.TooSoon : refusal;
     }
 
     /// <summary>The caller removes the entity afterwards, and then flushes. False if it has to try again later.</summary>
@@ -120,7 +130,7 @@ internal sealed partial class Transaction(
             Run(region, entity, handlers, new Trigger { Event = PlayerEvent.Removed, Removal = removal }) == ActionRefusal.TooSoon)
             return false;
 
-        DropTimersOf(region, id);
+        DropTimersOf(region, id, firing: default);
         return true;
     }
 
@@ -139,6 +149,7 @@ internal sealed partial class Transaction(
 
     private ActionRefusal Run(ReadOnlySpan<Handler> handlers, in Trigger trigger, ReadOnlySpan<byte> payload)
     {
+        HasFailed = false;
         if (!AnyApplies(handlers))
             return ActionRefusal.Impossible;
 
@@ -167,6 +178,7 @@ internal sealed partial class Transaction(
             if (HandlerGuard.Overrun is not null)
                 Overruns.Note(_last, _self.Id, trigger);
             _log.Failed(_last.Name, _self.Id, HandlerGuard.Overrun ?? exception);
+            HasFailed = true;
             return ActionRefusal.Impossible;
         }
         finally
@@ -213,8 +225,8 @@ internal sealed partial class Transaction(
         _trigger = trigger;
         _effects = new GameEffects
         {
-            Delivered = trigger.IsMessage && !_entity.IsMessage ? 1 : 0,
-            Undelivered = _entity.IsMessage ? 1 : 0,
+            Delivered = trigger.IsMessage && !trigger.IsUndelivered ? 1 : 0,
+            Undelivered = trigger.IsUndelivered ? 1 : 0,
             Spawned = trigger.CreatesSelf ? 1 : 0,
         };
         _last = null;
@@ -252,8 +264,13 @@ internal sealed partial class Transaction(
 
         // Switching off a BeforeAction or OnRemoved handler must not block the action or the removal.
         if (world.HandlersOff.Count > 0 && world.HandlersOff.Contains(handler.Name))
-            _refusal = handler.PlayerEvent is PlayerEvent.BeforeAction or PlayerEvent.Removed ? _refusal : ActionRefusal.Impossible;
-        else if (Overruns.MustRest(handler, _self.Id, _trigger.Sender))
+        {
+            HasFailed = handler.PlayerEvent is not (PlayerEvent.BeforeAction or PlayerEvent.Removed);
+            _refusal = HasFailed ? ActionRefusal.Impossible : _refusal;
+            return;
+        }
+
+        if (Overruns.MustRest(handler, _self.Id, _trigger.Sender))
             _refusal = ActionRefusal.TooSoon;
         else if (Times is not null && handler.Index >= 0)
             Times.Run(handler, this);
@@ -263,21 +280,21 @@ internal sealed partial class Transaction(
         // The handler may have caught it.
         if ((_exceeded ?? HandlerGuard.Overrun) is { } exceeded)
             throw exceeded;
+
+        AfterHandler?.Invoke(handler);
     }
 
     private void Commit()
     {
-        foreach (var message in _sent)
-            Outbox.Enqueue((_region, message));
-        foreach (var timer in _timers)
-            _region.Entities.Insert(timer);
-        _effects.Sent = _sent.Count + _timers.Count;
-
+        CommitMessages();
         for (var i = 0; i < _putDown.Count; i++)
             Loot.PutDown(_region, _putDown[i], LootPlace(), dropsMax: EffectsMax - i);
         CommitContents();
         if (_grabbed is { } grabbed && !_isReleased)
+        {
             _region.Entities.Remove(grabbed);
+            DepositTimersOf(grabbed);
+        }
 
         var hasEffects = _effects != default;
         if (_player is not null)
@@ -287,7 +304,7 @@ internal sealed partial class Transaction(
         else if (_entity.HasBody)
             CommitEntity();
         if (_player is null && _effects.Despawned > 0)
-            DropTimersOf(_region, _self.Id);
+            DropTimersOf(_region, _entity.Body.Id, _trigger.Timer);
         if (hasEffects)
             Committed?.Invoke(_region, _effects);
     }
@@ -381,7 +398,7 @@ internal sealed partial class Transaction(
 
     private void Await(string condition)
     {
-        _log.Waits(Running!, _self.Id, condition);
+        _log.Waits(_last!.Name, _self.Id, condition);
         Refuse(ActionRefusal.TooSoon);
     }
 

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -19,8 +20,13 @@ internal readonly record struct Trigger
     /// <summary>Whether the player reaches the target only where it saw it, which counts for nothing but a grab.</summary>
     public bool MustGrab { get; init; }
 
-    /// <summary>The message that arrives or has expired.</summary>
-    public Letter? Letter { get; init; }
+    /// <summary>The message that arrives or is undelivered.</summary>
+    public MessageHeader? Message { get; init; }
+
+    public bool IsUndelivered { get; init; }
+
+    /// <summary>The timer that fires, if it is still one of the region's.</summary>
+    public BodyId Timer { get; init; }
 
     /// <summary>Whether the message has created the named entity that it is for.</summary>
     public bool CreatesSelf { get; init; }
@@ -37,7 +43,10 @@ internal readonly record struct Trigger
 
     public Cell Cell { get; init; }
 
-    public bool IsMessage => Letter is not null;
+    public bool IsMessage => Message is not null;
 
-    public EntityId Sender => Letter?.From.Id ?? default;
+    public EntityId Sender => Message?.From.Id ?? default;
+
+    /// <summary>Whether the handlers run only now, whatever comes of them. They cannot wait for room.</summary>
+    public bool IsOnce => Event is PlayerEvent.AfterAction or PlayerEvent.Landed or PlayerEvent.Teleported or PlayerEvent.Disconnected;
 }

@@ -1,4 +1,3 @@
-using System.Collections.ObjectModel;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 
@@ -10,13 +9,10 @@ namespace PlanetarySurvival.Simulation.State;
 /// </summary>
 /// <param name="Players">The players on this server, and those whose clients have a standby connection to it.</param>
 /// <param name="Owners">The players whose friend lists are needed.</param>
-/// <param name="Regions">This server's regions that hold item drops or structures.</param>
+/// <param name="Regions">This server's regions that are not empty.</param>
 public sealed record LoadDirectives(
     IReadOnlyList<PlayerId> Players, IReadOnlyList<PlayerId> Owners, IReadOnlyList<RegionId> Regions) : SimulationRequest
 {
-    /// <summary>The players that messages are looking for.</summary>
-    public IReadOnlyList<PlayerId> Sought { get; init; } = [];
-
     /// <summary>The rows of the named entities that players subscribe to.</summary>
     internal IReadOnlyList<(RegionId Cell, ulong Id)> Subscribed { get; init; } = [];
 
@@ -55,14 +51,11 @@ public sealed record Directives
     /// <summary>The players' teleports that are due and not finished; at most one for each.</summary>
     public IReadOnlyList<TeleportOrder> Teleports { get; init; } = [];
 
-    /// <summary>The ids of item drops and structures in the regions that an operator has ordered to be removed.</summary>
+    /// <summary>The ids of what an operator has ordered to be removed or cancelled in the regions.</summary>
     public IReadOnlyList<ulong> Removals { get; init; } = [];
 
     /// <summary>The first mail of each player beyond its saved cursor, in ascending order.</summary>
     public IReadOnlyList<Mail> Mail { get; init; } = [];
-
-    /// <summary>Where each of <see cref="LoadDirectives.Sought"/> was last saved. One that never was has no entry.</summary>
-    public IReadOnlyDictionary<PlayerId, WorldPosition> Places { get; init; } = ReadOnlyDictionary<PlayerId, WorldPosition>.Empty;
 
     /// <summary>Those of <see cref="LoadDirectives.Subscribed"/> that exist.</summary>
     internal IReadOnlyList<EntitySave> Copies { get; init; } = [];

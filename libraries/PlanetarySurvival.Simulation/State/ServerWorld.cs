@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
@@ -80,6 +81,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Lets the simulator choose messages of the game that expire instead of arriving.</summary>
     public Func<BodyId, bool>? ExpiresEarly { get; set; }
 
+    /// <summary>Lets the simulator check why a message becomes undelivered.</summary>
+    public Action<PendingMessage>? Undelivered { get; set; }
+
     public Destinations Destinations => _destinations ??= new(this);
 
     public MeshView Map { get; set; } = MeshView.Empty;
@@ -98,6 +102,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>The time by which entities, item drops and messages expire.</summary>
     public DateTimeOffset RunningTime => Date - Downtime;
+
+    /// <summary>The same in milliseconds since 1970, as messages store it.</summary>
+    public long RunningMilliseconds => RunningTime.ToUnixTimeMilliseconds();
 
     /// <summary>How far <see cref="Date"/> is behind the mesh's time, as after a gap that no operator has confirmed.</summary>
     public TimeSpan Lag { get; set; }

@@ -5,6 +5,7 @@ using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Sessions;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Status;
 
@@ -85,10 +86,10 @@ internal sealed class StatusBoard(
                     Closure = region.Lifecycle.Closure,
                     PreparedChange = PreparedChange(region),
                     IsProvisional = region.View.IsProvisional,
-                    Contents = (region.Entities.DropCount, region.Entities.StructureCount, region.Entities.Game.Weight),
+                    Contents = (region.Entities.DropCount, region.Entities.StructureCount, region.Entities.GameWeight),
                 });
                 WantCounterparts(region, draft.WantedForTransfers);
-                if (region.Entities.Game.Dormant.NextDueAt < soon)
+                if (region.Bodiless.Timers.NextDueAt < soon)
                     draft.WantedForWork.Add(region.Id.Around(0));
             }
         }

@@ -173,7 +173,13 @@ internal sealed class TerrainPaging(ServerWorld world, GroundCopies copies, Grou
 
         _centres.Clear();
         foreach (var region in world.Regions)
+        {
             region.Entities.AddAwakeChunks(_centres);
+            foreach (var chunk in region.Paging.Awaited)
+                _centres.Add(chunk);
+            region.Paging.Awaited.Clear();
+        }
+
         NeedAroundCentres(BodyRadiusChunks);
 
         foreach (var corner in feeds.Requested)

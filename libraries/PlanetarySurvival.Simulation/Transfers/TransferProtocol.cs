@@ -18,7 +18,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <code>
 /// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region;
 ///           for a teleport then the Teleport (9)
-/// entity    target cell (8), EntityRecord, TransferPayload: the commit of anything but a player
+/// entity    target cell (8), EntityRecord, TransferPayload, the entity's timers: the commit of anything but a player
 /// arrived   nothing: a player's arrival is durable, and the answer waits for the database
 /// answer    arrived (1), Traveller (16)
 /// close     lowest open id of the source region (20)
@@ -34,14 +34,14 @@ internal sealed class TransferProtocol
     private readonly TransferTarget _target;
 
     public TransferProtocol(
-        ServerWorld world, Errands errands, BorderLinks links, Messages messages, Teleports teleports, TransferRelay relay,
-        ChatStage chat, Action<OwnedRegion, ulong> joinRound)
+        ServerWorld world, Errands errands, BorderLinks links, Messages messages, PlaceEffects places, Teleports teleports,
+        TransferRelay relay, ChatStage chat, Action<OwnedRegion, ulong> joinRound)
     {
         _world = world;
         _channel = new TransferChannel(world, relay);
         _causes = new TransferCauses(_channel, joinRound);
         _source = new TransferSource(world, errands, links, teleports, _channel, _causes, chat);
-        _target = new TransferTarget(world, errands, links, messages, _channel, _causes, _source);
+        _target = new TransferTarget(world, errands, links, messages, places, _channel, _causes, _source);
     }
 
     public void Step()

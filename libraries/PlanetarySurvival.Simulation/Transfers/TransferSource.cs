@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 
@@ -191,7 +192,7 @@ internal sealed class TransferSource(
         {
             transfer.CauseNumber = transfer.Number;
             region.Entities.Freeze(drop.Body.Id);
-            Commit(region, transfer, owner, WriteCommit(transfer, drop));
+            Commit(region, transfer, owner, WriteCommit(transfer, drop, region.Bodiless.Timers.AttachedTo(drop.Body.Id)));
         }
         else if (world.Tick - transfer.BeganTick > IntentTicksMax)
         {
@@ -240,14 +241,16 @@ internal sealed class TransferSource(
         return buffer[..writer.Length].ToArray();
     }
 
-    private byte[] WriteCommit(OutgoingTransfer transfer, in EntityRecord drop)
+    private byte[] WriteCommit(OutgoingTransfer transfer, in EntityRecord drop, GameTimer[] timers)
     {
-        var buffer = world.Output.Reserve(TransferChannel.FrameSizeMax + drop.SizeBound());
+        var buffer = world.Output.Reserve(TransferChannel.FrameSizeMax + drop.SizeBound() + timers.Length * EntityFormat.SizeMax);
         var writer = new WireWriter(buffer);
         writer.Byte((byte)PeerFrameKind.EntityCommit);
         transfer.Id.Write(ref writer);
         writer.UInt64(transfer.Target.Packed);
         transfer.Payload.Write(ref writer, drop);
+        foreach (var timer in timers)
+            timer.ToEntity().Write(ref writer);
         return buffer[..writer.Length].ToArray();
     }
 
@@ -340,13 +343,17 @@ internal sealed class TransferSource(
         if (!arrived)
         {
             KeepDrop(region, transfer);
-            if (transfer.Payload is TransferPayload.Entity &&
-                region.Entities.Game.Find(transfer.Traveller.Entity) is not { Record.IsMessage: true })
+            if (transfer.Payload is TransferPayload.Entity && region.Bodiless.Find(transfer.Traveller.Entity) is null)
                 region.Transfers.DropsLeaveAtTick = world.Tick + DropRetryTicks;
             return;
         }
 
-        region.Entities.Remove(transfer.Traveller.Entity);
+        if (region.Entities.Remove(transfer.Traveller.Entity))
+        {
+            foreach (var timer in region.Bodiless.Timers.AttachedTo(transfer.Traveller.Entity))
+                region.Bodiless.Remove(timer.Id);
+        }
+
         errands.Arrived(transfer.Payload);
     }
 

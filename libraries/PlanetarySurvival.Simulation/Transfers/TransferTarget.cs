@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
@@ -12,7 +13,8 @@ namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The target's side of the <see cref="TransferProtocol"/>: it decides each transfer once and keeps the decision until it is closed.</summary>
 internal sealed class TransferTarget(
-    ServerWorld world, Errands errands, BorderLinks links, Messages messages, TransferChannel channel, TransferCauses causes, TransferSource outgoing)
+    ServerWorld world, Errands errands, BorderLinks links, Messages messages, PlaceEffects places, TransferChannel channel,
+    TransferCauses causes, TransferSource outgoing)
 {
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
     private const double WalkingLoadMax = 0.85;
@@ -70,6 +72,7 @@ internal sealed class TransferTarget(
     {
         var packed = reader.UInt64();
         var payload = TransferPayload.Read(ref reader, out var entity);
+        var timers = ReadTimers(ref reader);
         if (!reader.Complete || Undecided(from, id, packed) is not { } region)
             return;
 
@@ -86,16 +89,33 @@ internal sealed class TransferTarget(
 
         // The source would send it to each next owner of this region.
         using var visit = world.Trail.Enter(id.Source, entity: entity.Body.Id);
-        var arrived = payload switch
+        var arrived = region.Bodiless.Timers.Count + timers.Count <= Timers.ReserveMax && payload switch
         {
-            TransferPayload.Message => messages.TryReceive(region, entity),
-            TransferPayload.Relocation => messages.Places.TryLand(region, entity),
+            TransferPayload.Message => BodilessFormat.Read(entity) is PendingMessage sent && messages.TryReceive(region, sent.Message),
+            TransferPayload.Relocation => places.TryLand(region, entity),
             TransferPayload.Parcel parcel => links.TryDeliver(region, entity, parcel.Structure),
             TransferPayload.Items items => errands.TryGive(region, entity, items),
             TransferPayload.Fill fill => errands.TryFill(region, from, id.Source, entity, fill),
             _ => TryAdd(region, entity.Motion == EntityMotion.None ? entity : entity with { Revision = entity.Revision + 1 }),
         };
+        foreach (var timer in arrived ? timers : [])
+            region.Bodiless.Put(timer.At(region.Inside(entity.Body.Place), timer.Id));
         Decide(region, id, arrived, traveller);
+    }
+
+    // They fill the rest of the commit.
+    private static List<GameTimer> ReadTimers(ref WireReader reader)
+    {
+        var timers = new List<GameTimer>();
+        while (!reader.Failed && reader.Remaining > 0)
+        {
+            if (EntityFormat.Read(ref reader) is { HasBody: false } row && BodilessFormat.Read(row) is GameTimer timer)
+                timers.Add(timer);
+            else
+                reader.Fail();
+        }
+
+        return timers;
     }
 
     /// <summary>Players who are in the world already go before those who log in, and a teleport may be a player's only way out.</summary>

@@ -22,6 +22,8 @@ public sealed record SchemaStep(string Program, int Number)
     /// <summary><c>region_lumps.built_by</c> and <c>removal_orders.region</c>.</summary>
     public static readonly SchemaStep Lookups = new("GameServer", 23);
 
+    public static readonly SchemaStep Parcels = new("GameServer", 24);
+
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

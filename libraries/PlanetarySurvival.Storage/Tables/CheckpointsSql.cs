@@ -13,7 +13,7 @@ public static class CheckpointsSql
 
     public const string ReadSomeBodies = "SELECT region, lump, state FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
 
-    /// <summary>The cells after $3 with rows that are due from $5 to $1, or that expire from $6 to $2.</summary>
+    /// <summary>The cells after $3 with rows that are due from $5 to $1, or with rows and parcels that expire from $6 to $2.</summary>
     /// <remarks>
     /// The statistics age with the clock, so the planner takes many rows for due, and would scan the table. It walks the index if that
     /// gives the order, and if a subquery hides the limit from it.
@@ -24,6 +24,8 @@ public static class CheckpointsSql
             (SELECT region FROM region_lumps WHERE due_at BETWEEN $5 AND $1 ORDER BY due_at LIMIT (SELECT 1000000))
             UNION ALL
             (SELECT region FROM region_lumps WHERE expires_at BETWEEN $6 AND $2 ORDER BY expires_at LIMIT (SELECT 1000000))
+            UNION ALL
+            (SELECT cell FROM parcels WHERE due_at BETWEEN $6 AND $2 ORDER BY due_at LIMIT (SELECT 1000000))
         ) AS due WHERE region > $3 ORDER BY region LIMIT $4
         """;
 
@@ -106,6 +108,9 @@ public static class CheckpointsSql
 
     /// <summary>What a search for bodies reads of each row, after its key.</summary>
     public const string FoundColumns = "state, coalesce(dropped_by, 0), saved_at";
+
+    /// <summary>The pending messages, and the timers that are due by $1.</summary>
+    public const string DueBodies = "SELECT region, lump, state FROM region_lumps WHERE due_at <= $1";
 
     public const string BodiesInCell = $"{Found} WHERE region = $1";
 

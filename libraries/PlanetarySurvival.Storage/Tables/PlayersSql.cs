@@ -7,8 +7,6 @@ public static class PlayersSql
     public const string Insert = "INSERT INTO players (player, epoch, session, inventory, online_incarnation, updated_at) VALUES ($1, 1, $2, $3, $4, now())";
     public const string BeginSession = "UPDATE players SET session = $2, online_incarnation = $3, updated_at = now() WHERE player = $1";
     public const string Region = "SELECT region FROM players WHERE player = $1 AND region IS NOT NULL";
-    public const string PlacesAmong = "SELECT player, x, y, z FROM players WHERE player = ANY($1) AND x IS NOT NULL";
-
     public const string Extension = "SELECT extension FROM players WHERE player = $1 AND extension IS NOT NULL";
     public const string Load =
         "SELECT epoch, session, x, y, z, inventory, region, experience, technologies, extension, flight FROM players WHERE player = $1";

@@ -3,7 +3,6 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Tests.Rules;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Benchmarks.Creatures;
 
@@ -34,7 +33,7 @@ internal static class TimerFigures
         rig.Later = TimeSpan.FromHours(1) - TimeSpan.FromSeconds(90);
         Run(rig, 2 * Second);
         rig.Later = TimeSpan.FromDays(7);
-        while (rig.Owner.World.Regions.Exists(region => region.Entities.Game.Dormant.TimerCount > 0))
+        while (rig.Owner.World.Regions.Exists(region => region.Bodiless.Timers.Count > 0))
             catchUp.AddRange(Run(rig, 1));
         catchUp.Sort();
 
@@ -54,8 +53,7 @@ internal static class TimerFigures
     {
         var address = EntityAddress.Of(outcrop.Body.Id, outcrop.Body.Place);
         var dueAt = GameRig.Start.AddHours(1).ToUnixTimeMilliseconds() + index;
-        var letter = new Letter(LetterKind.Timer, Layout.Of<Regrow>(Layout.Roles.Message).Number, address, address, dueAt);
-        return letter.Seal(new BodyId(1000 + (ulong)index), [], address.Place);
+        return Stored.Timer(1000 + index, Layout.Of<Regrow>(Layout.Roles.Message).Number, address, address.Place, dueAt);
     }
 
     private static List<double> Run(GameRig rig, int ticks)

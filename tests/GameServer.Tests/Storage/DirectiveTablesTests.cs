@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
@@ -43,13 +44,13 @@ public sealed class DirectiveTablesTests
         await using var database = await CreateAsync(isOpened: false);
         var migrations = Migration.ReadAll(typeof(PlayerTable).Assembly);
         await new MigrationRun(database, "GameServer", [.. migrations.Where(one => one.Number < 18)]).ApplyAsync(default);
-        var old = Row(Letter(LetterKind.Posted, 1, dueAt: 9999));
+        var old = Row(new PendingMessage(Post(1)).ToEntity());
         var drop = Row(EntityRecord.AtRest(new BodyId(2), Material.Stone, 4, Place(2)));
         foreach (var row in new[] { old, drop })
             await database.ChangeRowsAsync(
                 "INSERT INTO region_lumps VALUES ($1, $2, $3)", [(long)row.Cell.Packed, (long)row.Id, row.State!], default);
         await new MigrationRun(database, "GameServer", migrations).ApplyAsync(default);
-        EntitySave[] timers = [.. Enumerable.Range(3, 3).Select(id => Row(Letter(LetterKind.Timer, id, dueAt: 1000 * id)))];
+        EntitySave[] timers = [.. Enumerable.Range(3, 3).Select(id => Row(new GameTimer(Post(id), 1000 * id).ToEntity()))];
         await using var batch = database.CreateBatch();
         RegionTable.AddTo(batch, new SaveRegion(RegionId.At(Place(3)), 1, 1, []) { Entities = timers });
         await batch.ExecuteNonQueryAsync();
@@ -68,8 +69,7 @@ public sealed class DirectiveTablesTests
 
         static WorldPosition Place(int id) => WorldPosition.FromMetres(600 * id, 8000, 10);
 
-        static EntityRecord Letter(LetterKind kind, int id, long dueAt) =>
-            new Letter(kind, 1, Ada, Ben, dueAt).Seal(new BodyId((ulong)id), [], Place(id));
+        static Message Post(int id) => new(new BodyId((ulong)id), MessagePurpose.Posted, 1, Ada, Ben, 9999) { Place = Place(id) };
 
         static EntitySave Row(EntityRecord entity)
         {
@@ -78,22 +78,6 @@ public sealed class DirectiveTablesTests
             entity.Write(ref writer);
             return new EntitySave(entity.Body.Id.Value, bytes[..writer.Length], RegionId.At(entity.Body.Place, RegionId.LevelMax));
         }
-    }
-
-    [Fact]
-    public async Task A_poll_has_the_saved_places_of_the_players_that_messages_seek()
-    {
-        await using var database = await CreateAsync();
-        await ExecuteAsync(
-            database,
-            """
-            INSERT INTO players (player, epoch, session, inventory, x, y, z, updated_at) VALUES
-                (1, 1, 1, '', -35328, 8192000, 2048, now()), (2, 1, 1, '', NULL, NULL, NULL, now()), (3, 1, 1, '', 1, 2, 3, now())
-            """);
-
-        var directives = await new DirectiveTables(database).ReadAsync(new LoadDirectives([], [], []) { Sought = [Ada, Ben, Di] }, default);
-
-        Assert.Equal(KeyValuePair.Create(Ada, WorldPosition.FromMetres(-34.5, 8000, 2)), Assert.Single(directives.Places));
     }
 
     [Fact]

@@ -5,6 +5,7 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Tests.Mesh;
 using PlanetarySurvival.Samples;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
@@ -65,14 +66,14 @@ internal static class OpenedWorld
             lines.Add($"clan '{name}': {DescribeGame(Entities().Single(entity => entity.Body.Id.Value == address.Id.Value))}");
         }
 
-        if (Entities().Any(entity => entity.IsMessage))
+        if (Entities().Any(entity => RecordOf(entity) is PendingMessage))
         {
             lines.AddRange(await DescribeMailAsync(server));
             server.Get<HostedGame>().DrainInto(simulation);
             lines.AddRange(Run("after 30 ticks"));
         }
 
-        if (Entities().Any(entity => entity.Kind == RecordKind.Timer))
+        if (Entities().Any(entity => RecordOf(entity) is GameTimer))
         {
             time += TimeSpan.FromHours(3);
             lines.AddRange(Run("three hours later"));
@@ -182,10 +183,12 @@ internal static class OpenedWorld
             WorldClockSql.Read, [], row => $"world time {row.GetDateTime(0):u}, settled {row.GetDateTime(1):u}", default));
     }
 
+    private static BodilessRecord? RecordOf(in EntityRecord entity) => entity.HasBody ? null : BodilessFormat.Read(entity);
+
     private static string DescribeGame(in EntityRecord entity)
     {
         var components = entity.Components;
-        var kind = entity.Kind is RecordKind.Timer or RecordKind.Visits ? $"{entity.Kind}" : $"{entity.Motion}";
+        var kind = RecordOf(entity) switch { GameTimer => "Timer", VisitedCells => "Visits", _ => $"{entity.Motion}" };
         return $"{kind} {entity.Body.Id.Value}: type {entity.Type}, {Convert.ToHexStringLower(components.Bytes)}";
     }
 

@@ -88,7 +88,7 @@ public sealed class MonitoringTests
         string[] unprovoked =
         [
             "GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong", "ApiKeyExpires", "RegionFull",
-            "BuildExcluded", "ServerExcluded", "PlannerStuck", "LogLinesDropped", "WorldClockOff",
+            "BuildExcluded", "ServerExcluded", "PlannerStuck", "LogLinesDropped", "WorldClockOff", "GameWorkStuck", "GameBacklogFull",
         ];
 
         // These fire or not, depending on this machine's disk. disks.test.yml tests their rules.

@@ -44,6 +44,9 @@ internal sealed class LargeWorld : IAsyncDisposable
         ("player_report_lines", $"n, 0, n * 7919 % {Rows}, 'hello', {Date}"),
         ("authority_transfers", $"n, 1, 1, n / 2, 'a', 'b', 1, true, 1, {Date}"),
         ("structure_events", $"{Id}, n / 2, 1, n, 1, n / 2, n, 32, n, 0, 0, '', {Date}"),
+        ("parcels (id, source, recipient, home, cell, due_at, state)",
+            $"n, n / 50, n % 3 * 777, n % 2 * 77, n % 2 * 77, {Now - Day / 12} + n * 15485863 % {30 * Day}, repeat('x', 150)::BYTEA"),
+        ("parcels (id, source, collected_at)", $"-n, n / 50, {Date}"),
         ("region_chunks", "n / 10, n, 1, ''"),
         ("region_fences (region, epoch, incarnation)", $"n, 1, {Id}"),
         ("region_journals (region, epoch, number, server, journal)", "n, 1, 1, 'a', 0"),
@@ -54,6 +57,8 @@ internal sealed class LargeWorld : IAsyncDisposable
     [
         $"UPDATE region_lumps SET due_at = due_at + {Day} WHERE due_at <= {Now + 60_000}",
         $"DELETE FROM region_lumps WHERE expires_at <= {Now + 60_000}",
+        $"DELETE FROM parcels WHERE due_at <= {Now + 60_000}",
+        DeleteOld("parcels", "collected_at"),
         "UPDATE audit_log SET player = 0 WHERE player IS NULL",
         DeleteOld("logins", "expires_at"),
         DeleteOld("used_proofs", "used_at"),

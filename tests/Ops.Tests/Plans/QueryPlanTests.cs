@@ -31,7 +31,10 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         new(MutesSql.MutedAmong, [Players]),
         new(BansSql.Among, [Players]),
         new(TeleportsSql.DueAmong, [Players]),
-        new(PlayersSql.PlacesAmong, [Players]),
+        new(ParcelsSql.Recipients, [new[] { Player, 3333, -1 }]),
+        new(ParcelsSql.DueHomes, [Cells, Now]),
+        new(ParcelsSql.ClaimForRecipient, [Player, 4L, Cell, Cell, Now], Rows: 100),
+        new(ParcelsSql.ClaimDue, [Cell, 64L, Cells, Now]),
         new(MailSql.PendingAmong, [Players]),
         new(LoginsSql.LiveAmong, [new[] { Login }]),
         new(RemovalsSql.NewestTime, []),
@@ -58,6 +61,8 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         new(RemovalsSql.DeleteFinished, [Cutoff]),
         new(BansSql.DeleteOfDeleted, [Cutoff, Cutoff.AddMinutes(-10)]),
         new(MutesSql.DeleteOfDeleted, [Cutoff, Cutoff.AddMinutes(-10)]),
+        new(ParcelsSql.KeepCollected, [Cutoff]),
+        new(ParcelsSql.DeleteCollected, [Cutoff]),
         new(SanctionKeys.DeleteEnded, [Cutoff]),
 
         // Logins.

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
@@ -25,16 +26,16 @@ public sealed class ClosedDestinationTests
         var game = Define();
         var rig = new GameRig(game, new[] { Neighbour, Abroad }.Select(id => GameRig.Entity(game, "box", id, Places[id])));
         var players = Enumerable.Range(0, senders).Select(i => rig.Join(GameRig.Beside(10, 10 + i))).ToArray();
-        var entities = players[0].State.Region.Entities;
-        for (var pending = -1; pending != entities.Game.Messages.Length;)
+        var messages = players[0].State.Region.Bodiless.Messages;
+        for (var pending = -1; pending != messages.Count;)
         {
-            pending = entities.Game.Messages.Length;
+            pending = messages.Count;
             foreach (var (player, region) in players.SelectMany(
                 _ => Enumerable.Range(0, closedRegions), (player, region) => (player, region)))
                 player.Perform(new Mail(Closed, Copies: 4, MetresFurther: 2000 * region));
         }
 
-        Assert.Contains(rig.Happenings.OfType<HandlerFailed>(), failure => failure.Cause.Message.Contains("has used up its share"));
+        Assert.Contains(rig.Lines, line => line.Contains("has used up its share"));
         Assert.All(players, player => Assert.Equal(ActionRefusal.None, player.Perform(new Mail(Neighbour, Copies: 4))));
         Assert.All(players, player => Assert.Equal(ActionRefusal.None, player.Perform(new Mail(Abroad, Copies: 4))));
         rig.RunUntil(() => rig.Happenings.OfType<HandlerLogged>().Any(line => line.Text == $"{Abroad} has {4 * senders}"));
@@ -50,7 +51,7 @@ public sealed class ClosedDestinationTests
         for (var i = 0; i < 60; i++)
             player.Perform(new Mail(Closed, Copies: 20, MetresFurther: 2000 * i));
 
-        Assert.InRange(player.State.Region.Entities.RoomForMessages, RegionEntities.CountMax / 2 - 20, RegionEntities.CountMax / 2);
+        Assert.InRange(player.State.Region.Bodiless.Messages.Room, PendingMessages.CountMax / 2 - 20, PendingMessages.CountMax / 2);
     }
 
     private static GameDefinition Define() => new(new InlineGame(game =>

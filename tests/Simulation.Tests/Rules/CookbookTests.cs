@@ -171,7 +171,7 @@ public sealed class CookbookTests
         void Use(RigPlayer player, string name, ClanWish wish, ushort coins, EntityId target = default)
         {
             Assert.Equal(ActionRefusal.None, player.Perform(new UseClan(new ShortText(name), wish, coins), target));
-            rig.RunUntil(() => !rig.Entities.Any(entity => entity.IsMessage), seconds: 2);
+            rig.RunUntil(() => !rig.Messages.Any(), seconds: 2);
             rig.Run(5);
         }
     }

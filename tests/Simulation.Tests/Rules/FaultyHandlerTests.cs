@@ -125,7 +125,8 @@ public sealed class FaultyHandlerTests
             Assert.Equal(ActionRefusal.None, player.Perform(new Poke(0)));
 
         Assert.Equal(8, player.Own<Score>().Points);
-        Assert.Contains(rig.Happenings.OfType<HandlerFailed>(), failure => failure.Cause.Message.Contains("its share"));
+        Assert.Contains(rig.Lines, line => line.Contains("its share"));
+        Assert.Empty(rig.Failures);
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
@@ -74,6 +75,11 @@ internal sealed class GameRig
 
     public List<Mail> Mail { get; } = [];
 
+    public ParcelRows Parcels { get; } = new();
+
+    /// <summary>The ids of what an operator has ordered to be removed or cancelled.</summary>
+    public List<ulong> Removals { get; } = [];
+
     public List<TeleportOrder> Teleports { get; } = [];
 
     public HashSet<PlayerId> Muted { get; } = [];
@@ -100,8 +106,22 @@ internal sealed class GameRig
     /// <summary>The owner's last tick: its time, what it allocated, and whether it took a checkpoint or asked for anything.</summary>
     public (TimeSpan Time, long Bytes, bool HasCheckpointOrRequest) LastTick { get; private set; }
 
-    public IEnumerable<EntityRecord> Entities =>
-        Owner.World.Regions.SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]));
+    /// <summary>All that the regions hold, and each parcel once.</summary>
+    public IEnumerable<EntityRecord> Entities
+    {
+        get
+        {
+            var all = Owner.World.Regions
+                .SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row])).ToList();
+            Parcels.AddTo(all);
+            return all;
+        }
+    }
+
+    public IEnumerable<GameTimer> Timers => Owner.World.Regions.SelectMany(region => region.Bodiless.Timers.All.ToArray());
+
+    public IEnumerable<Message> Messages =>
+        Owner.World.Regions.SelectMany(region => region.Bodiless.Messages.All.ToArray()).Select(pending => pending.Message);
 
     /// <summary>A place in each of the regions that named entities are in.</summary>
     public static WorldPosition[] Core =>
@@ -243,9 +263,8 @@ internal sealed class GameRig
         Mail = Mail,
         Teleports = Teleports,
         Muted = Muted,
+        Removals = Removals,
         Friends = Friends.ToLookup(pair => pair.Owner, pair => pair.Friend),
-        Places = _rows.Values.Where(row => row.Place is not null && load.Sought.Contains(row.Player))
-            .ToDictionary(row => row.Player, row => row.Place!.Value),
         Copies = [.. load.Subscribed.Select(row => _savedEntities.GetValueOrDefault(row.Id)).Where(row => row.State is not null)],
     };
 
@@ -270,7 +289,11 @@ internal sealed class GameRig
                 foreach (var row in save.Players)
                     _rows[row.Player] = Loaded(row);
                 foreach (var row in save.Entities)
+                {
                     _savedEntities[row.Id] = row;
+                    Parcels.Write(row);
+                }
+
                 Owner.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
                 break;
             case ProbeDatabase:
@@ -278,6 +301,9 @@ internal sealed class GameRig
                 break;
             case LoadDirectives load:
                 Owner.DirectivesLoaded(new DirectivesLoad(load, Polls ? Read(load) : null));
+                break;
+            case CollectParcels collect:
+                Owner.ParcelsCollected(new ParcelsCollected(collect, Polls ? Parcels.Collect(collect) : null));
                 break;
             case GenerateChunk { Blank.Id: var chunk }:
                 Owner.ChunkGenerated(ChunkVoxels.Generate(Planet, chunk));

@@ -102,7 +102,7 @@ public sealed class HandlerTests
         player.Perform(new Poke());
 
         Assert.InRange(player.Own<Score>().Points, 200, 2000);
-        Assert.Single(rig.Entities, entity => entity.IsMessage);
+        Assert.Single(rig.Messages);
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed class HandlerTests
 
         player.Perform(new Poke());
         rig.RunUntil(() => rig.Happenings.OfType<HandlerFailed>().Any());
-        Assert.Single(rig.Entities, entity => entity.IsMessage);
+        Assert.Single(rig.Messages);
         isBroken = false;
         rig.Run(25 * ProtocolLimits.TickRate);
 

@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
@@ -25,7 +26,7 @@ public sealed class MessageRangeTests
         var player = rig.Join(GameRig.Beside(10, 10));
 
         player.Perform(new Act());
-        rig.RunUntil(() => !rig.Entities.Any(entity => entity.IsMessage));
+        rig.RunUntil(() => !rig.Messages.Any());
         rig.Run(2);
 
         Assert.Equal(arrivals, KnocksOf(rig, Box));
@@ -58,11 +59,11 @@ public sealed class MessageRangeTests
         var player = rig.Join(GameRig.Beside(10, 10));
         player.Perform(new Act());
         var region = player.State.Region;
-        var look = new Letter(LetterKind.Near, 2, Surroundings.Of(boxes[0]), default, long.MaxValue);
+        var look = new Message(new BodyId(5), MessagePurpose.Near, 2, Surroundings.Of(boxes[0]), default, long.MaxValue);
 
         player.Put(GameRig.Beside(600, 10));
         rig.RunUntil(() => region.Entities.Game.AwakeCount == 0);
-        region.Entities.Add(look.Seal(new BodyId(5), [], boxes[0].Body.Place));
+        region.Bodiless.Put(look);
         rig.Run(20);
 
         Assert.Equal(["True True", "False False"], rig.Happenings.OfType<HandlerLogged>().Select(line => line.Text));
@@ -78,7 +79,7 @@ public sealed class MessageRangeTests
         var player = rig.Join(GameRig.Beside(10, 10), items: ("brick", 3));
 
         player.Perform(new Act());
-        rig.RunUntil(() => !rig.Entities.Any(entity => entity.IsMessage));
+        rig.RunUntil(() => !rig.Messages.Any());
         rig.Run(5);
 
         Assert.Equal((held, carried), (rig.Units("brick"), player["brick"]));
@@ -110,22 +111,24 @@ public sealed class MessageRangeTests
         var box = GameRig.Entity(game, "box", Box.Value, GameRig.Beside(20, 10));
         var rig = new GameRig(game, [box.ExpiringAt((uint)DateTimeOffset.UnixEpoch.AddYears(56).AddHours(1).ToUnixTimeSeconds())]);
         rig.Join(GameRig.Beside(10, 10), items: ("brick", 3)).Perform(new Act());
-        rig.RunUntil(() => KnocksOf(rig, Box) == 1 && !rig.Entities.Any(entity => entity.IsMessage));
-        var entities = rig.Owner.World.Regions.Single(region => region.Entities.TryGet(Box, out _)).Entities;
-        for (var id = 1000UL; entities.Game.Count < RegionEntities.RestoredMax; id++)
-            Assert.Equal(BodyRefusal.None, entities.Restore(GameRig.Entity(game, "box", id, GameRig.Beside(300, 300))));
+        rig.RunUntil(() => KnocksOf(rig, Box) == 1 && !rig.Messages.Any());
+        var records = rig.Owner.World.Regions.Single(region => region.Entities.TryGet(Box, out _)).Bodiless;
+        var stone = new Pile(game.Content.ItemNamed("stone").Id, 1_000_000, Expiry.Never);
+        for (var id = 1000UL; records.Owed.Count < OwedItems.CountMax; id++)
+            records.Restore(new OwedItems(new BodyId(id), GameRig.Beside(300, 300), stone));
 
         rig.Later = TimeSpan.FromHours(2);
         rig.Run(60);
         Assert.Equal(1, KnocksOf(rig, Box));
 
-        entities.Remove(new BodyId(1000));
+        records.Remove(new BodyId(1000));
         rig.Run(60);
-        Assert.Equal(3u, Assert.Single(rig.Entities, entity => entity.IsDrop).Units);
+        Assert.DoesNotContain(rig.Entities, entity => entity.Body.Id == Box);
+        Assert.Equal(3, rig.Units("brick"));
     }
 
     [Fact]
-    public void A_post_waits_for_an_offline_player_and_what_exceeds_its_share_comes_back()
+    public void Posts_wait_for_an_offline_player_outside_of_any_region()
     {
         var rig = new GameRig(Define(c =>
         {
@@ -139,15 +142,14 @@ public sealed class MessageRangeTests
 
         for (var i = 0; i < 4; i++)
             Assert.Equal(ActionRefusal.None, sender.Perform(new Act()));
-        rig.RunUntil(() => sender["brick"] == 100 - MessageRoutes.WaitingPerRecipientMax, seconds: 40);
+        rig.RunUntil(() => rig.Parcels.Waiting.Count() == 100, seconds: 3);
+        Assert.Empty(rig.Messages);
         rig.Later = TimeSpan.FromDays(29);
         rig.Run(200);
-        var home = rig.Owner.World.Region(RegionId.At(GameRig.Beside(-900, -900)))!;
-        rig.RunUntil(() => home.IdleAtNumber is not null);
         var back = rig.Rejoin(absent);
 
         rig.Run(2 * ProtocolLimits.TickRate);
-        Assert.Equal((64u, 64, 36u), (back["brick"], back.Own<Knocks>().Count, sender["brick"]));
+        Assert.Equal((100u, 100, 0u), (back["brick"], back.Own<Knocks>().Count, sender["brick"]));
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
@@ -96,9 +97,9 @@ public sealed class PilingUpTests
             game.OnUndelivered<Payment>((c, payment) => c.Send(c.Sender, payment));
             game.OnMessage<Payment, Health>((c, payment, ref _) => c.Give("brick", payment.Bricks));
         }));
-        var envelope =
-            new Envelope(new PlayerId(99), new PlayerId(1), DateTimeOffset.UnixEpoch.AddYears(56).ToUnixTimeMilliseconds() + 2000);
-        var rig = new GameRig(game, Enumerable.Range(1, 1024).Select(i => envelope.Seal(new BodyId((ulong)i), 1, [1], Wilds)));
+        var (to, from) = (EntityAddress.Of(new PlayerId(99), Wilds), EntityAddress.Of(new PlayerId(1), Wilds));
+        var lost = new Message(default, MessagePurpose.Near, 1, to, from, GameRig.Start.ToUnixTimeMilliseconds() + 2000) { Payload = new([1]) };
+        var rig = new GameRig(game, Enumerable.Range(1, 1024).Select(i => (lost with { Id = new BodyId((ulong)i) }).Row()));
         var player = rig.Join(Wilds);
 
         rig.RunUntil(() => !rig.Entities.Any());

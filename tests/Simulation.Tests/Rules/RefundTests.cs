@@ -43,7 +43,7 @@ public sealed class RefundTests
 
         player.Perform(new Begin());
         rig.Run(ProtocolLimits.TickRate);
-        rig.RunUntil(() => !rig.Entities.Any(entity => entity.IsMessage));
+        rig.RunUntil(() => !rig.Messages.Any());
         rig.Run(5);
 
         var holder = rig.Entities.SingleOrDefault(entity => entity.Items(game.Content)[game.Content.ItemNamed("glass").Id] > 0);

@@ -38,7 +38,7 @@ public sealed class StructureOrderTests
         Assert.Equal(128 * (1 - walls), rig.Entities.Where(entity => entity.IsDrop).Sum(drop => drop.Units));
         Assert.Equal(1 - walls,
             rig.Happenings.OfType<StructureEvent>().Count(one => one is { Kind: StructureEventKind.Destroyed, Player.Value: 1 }));
-        Assert.DoesNotContain(rig.Entities, entity => entity.IsMessage);
+        Assert.Empty(rig.Messages);
     }
 
     [Theory]

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples.Cookbook;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
@@ -58,14 +59,14 @@ public sealed class TimerTests
     [Fact]
     public void A_region_that_was_off_for_a_week_fires_a_few_timers_in_each_tick()
     {
-        var rig = new GameRig(Game, [Bell(), .. Timers(DormantRecords.TimersMax - 1, new Ring(0))]);
+        var rig = new GameRig(Game, [Bell(), .. Pending(Timers.CountMax - 1, new Ring(0))]);
         rig.Join(Meadow);
 
         rig.Later = rig.Owner.World.Downtime = TimeSpan.FromDays(7);
         rig.Run(10);
         Assert.Equal(80, Rung(rig));
         rig.Run(6 * Second);
-        Assert.Equal(DormantRecords.TimersMax - 1, Rung(rig));
+        Assert.Equal(Timers.CountMax - 1, Rung(rig));
         Assert.Single(rig.Entities);
     }
 
@@ -76,25 +77,25 @@ public sealed class TimerTests
         var (greedy, other) = (rig.Join(Meadow), rig.Join(Meadow));
 
         while (greedy.Perform(new Set(32, Hour, 0)) == ActionRefusal.None)
-            Assert.InRange(rig.Entities.Count(), 1, DormantRecords.TimersMax / 4);
+            Assert.InRange(rig.Entities.Count(), 1, Timers.CountMax / 4);
 
-        Assert.Contains("has used up its share of the region's timers", Assert.Single(rig.Failures), StringComparison.Ordinal);
+        Assert.Contains("has used up its share of the region's timers", Assert.Single(rig.Lines), StringComparison.Ordinal);
         Assert.Equal(ActionRefusal.None, other.Perform(new Set(32, Hour, 0)));
     }
 
     [Fact]
     public void A_full_region_refuses_new_timers_and_keeps_those_that_repeat()
     {
-        var rig = new GameRig(Game, [Bell(), .. Timers(DormantRecords.TimersMax + 10, new Ring(Hour))]);
+        var rig = new GameRig(Game, [Bell(), .. Pending(Timers.CountMax + 10, new Ring(Hour))]);
         var player = rig.Join(Meadow);
 
-        Assert.Equal(ActionRefusal.Impossible, player.Perform(new Set(1, Hour, 0)));
+        Assert.Equal(ActionRefusal.TooSoon, player.Perform(new Set(1, Hour, 0)));
         rig.Later = TimeSpan.FromHours(1);
         rig.Run(6 * Second);
 
-        Assert.Contains("4096 timers are waiting", Assert.Single(rig.Failures), StringComparison.Ordinal);
-        Assert.Equal(DormantRecords.TimersMax + 10, Rung(rig));
-        Assert.Equal(DormantRecords.TimersMax + 10, rig.Entities.Count(entity => entity.Kind == RecordKind.Timer));
+        Assert.Contains("its region has 4096 timers", Assert.Single(rig.Lines), StringComparison.Ordinal);
+        Assert.Equal(Timers.CountMax + 10, Rung(rig));
+        Assert.Equal(Timers.CountMax + 10, rig.Timers.Count());
     }
 
     [Fact]
@@ -103,7 +104,7 @@ public sealed class TimerTests
         var rig = new GameRig(GameDefinition.Of<CookbookGame>());
         var player = rig.Join(Meadow, items: ("stone", 128));
         player.Do(PlayerActionKind.Build, 131, GameRig.Beside(10, 13));
-        rig.RunUntil(() => rig.Entities.Any(entity => entity.Kind == RecordKind.Timer));
+        rig.RunUntil(rig.Timers.Any);
 
         player.Do(PlayerActionKind.Dismantle, rig.Entities.Single(entity => entity.HasBody).Body.Id.Value);
 
@@ -171,14 +172,13 @@ public sealed class TimerTests
     {
         var game = GameDefinition.Of<CookbookGame>();
         var crate = EntityAddress.Of(new BodyId(7), Meadow);
-        var arrows = new Letter(LetterKind.Returned, 0, crate, crate, long.MaxValue)
+        var arrows = new Message(new BodyId(8), MessagePurpose.Returned, 0, crate, crate, long.MaxValue)
         {
             Item = game.Content.ItemNamed("arrow").Id,
             Units = 15,
         };
-        var supply = new Letter(LetterKind.Timer, 11, crate, crate, GameRig.Start.AddMinutes(1).ToUnixTimeMilliseconds());
-        var rig = new GameRig(game, [
-            GameRig.Entity(game, "crate", 7, Meadow), arrows.Seal(new BodyId(8), [], Meadow), supply.Seal(new BodyId(9), [], Meadow)]);
+        var supply = Stored.Timer(9, 11, crate, Meadow, GameRig.Start.AddMinutes(1).ToUnixTimeMilliseconds());
+        var rig = new GameRig(game, [GameRig.Entity(game, "crate", 7, Meadow), arrows.Row(), supply]);
         rig.Run(Second);
 
         rig.Later = TimeSpan.FromMinutes(1);
@@ -192,11 +192,11 @@ public sealed class TimerTests
     private static int Rung(GameRig rig) => rig.All<Rings>().Single().Value.Count;
 
     // Due in half an hour.
-    private static IEnumerable<EntityRecord> Timers(int count, Ring ring)
+    private static IEnumerable<EntityRecord> Pending(int count, Ring ring)
     {
         var bell = EntityAddress.Of(new BodyId(7), Meadow);
-        var letter = new Letter(LetterKind.Timer, 1, bell, bell, GameRig.Start.AddMinutes(30).ToUnixTimeMilliseconds());
-        return Enumerable.Range(100, count).Select(id => letter.Seal(new BodyId((ulong)id), BitConverter.GetBytes(ring.Period), Meadow));
+        var dueAt = GameRig.Start.AddMinutes(30).ToUnixTimeMilliseconds();
+        return Enumerable.Range(100, count).Select(id => Stored.Timer(id, 1, bell, Meadow, dueAt, BitConverter.GetBytes(ring.Period)));
     }
 
     [Component(1, Seen.Nearby)]

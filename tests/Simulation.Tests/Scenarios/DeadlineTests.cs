@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World.Bodies;
@@ -43,12 +44,12 @@ public sealed class DeadlineTests
     {
         var (place, dueAt) = (Somewhere(0), Now + 25_000);
         var here = EntityAddress.Of(new BodyId(9), place);
+        var post = new Message(new BodyId(7), MessagePurpose.Posted, 1, new PlayerId(99), here, dueAt);
         Store(what switch
         {
-            "a timer" => new Letter(LetterKind.Timer, 1, Tower, here, dueAt).Seal(new BodyId(7), [], place),
+            "a timer" => Stored.Timer(7, 1, Tower, place, dueAt),
             "the end of a lifetime" => GameRig.Entity(Game, "candle", 7, place).ExpiringAt((uint)(dueAt / 1000)),
-            _ => new Letter(LetterKind.Posted, 1, EntityAddress.Of(new PlayerId(99), place), here, dueAt) { IsWaiting = true }
-                .Seal(new BodyId(7), [], place),
+            _ => new Parcel(new PendingMessage(post), ParcelCause.Absence, dueAt).ToEntity(),
         });
 
         _mesh.Run(12 * Second);
@@ -63,8 +64,8 @@ public sealed class DeadlineTests
     [Fact]
     public void A_message_that_is_posted_again_and_again_outlasts_the_time_for_which_nobody_wants_its_region()
     {
-        var letter = new Letter(LetterKind.Posted, 1, Tower, Tower, Now + Letter.PostedMilliseconds);
-        Store(letter.Seal(new BodyId(7), BitConverter.GetBytes(Now + 20_000), Tower.Place));
+        var post = new Message(new BodyId(7), MessagePurpose.Posted, 1, Tower, Tower, Now + Message.PostedMilliseconds);
+        Store((post with { Payload = new(BitConverter.GetBytes(Now + 20_000)) }).Row());
 
         _mesh.Run(27 * Second);
 
@@ -77,7 +78,7 @@ public sealed class DeadlineTests
         _mesh.UsesTrueTime = false;
         _mesh.Run(5 * Second);
         var inAnHour = _mesh.Time.AddHours(1);
-        Store(new Letter(LetterKind.Timer, 1, Tower, default, inAnHour.ToUnixTimeMilliseconds()).Seal(new BodyId(7), [], Somewhere(0)));
+        Store(Stored.Timer(7, 1, Tower, Somewhere(0), inAnHour.ToUnixTimeMilliseconds()));
         Store(EntityRecord.Spawned(new BodyId(8), Game.TypeOf(2)!, Somewhere(1)).ExpiringAt((uint)inAnHour.ToUnixTimeSeconds()));
 
         _mesh.RestartAfter(TimeSpan.FromHours(8));
@@ -91,7 +92,7 @@ public sealed class DeadlineTests
     {
         const int count = 30;
         for (var i = 0; i < count; i++)
-            Store(new Letter(LetterKind.Timer, 1, Tower, default, 1).Seal(new BodyId((ulong)i + 1), [], Somewhere(i)));
+            Store(Stored.Timer(i + 1, 1, Tower, Somewhere(i), dueAt: 1));
 
         for (var second = 0; second < 40 && Rung() < count; second++)
         {
@@ -110,6 +111,7 @@ public sealed class DeadlineTests
     {
         var row = GameRig.Row(entity);
         _mesh.Database.SetEntity(row.Cell, row.Id, row.State);
+        _mesh.Database.Parcels.Write(row);
     }
 
     private int Rung()

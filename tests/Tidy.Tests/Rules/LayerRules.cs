@@ -11,8 +11,8 @@ public static partial class LayerRules
     // History, diagnostics, checks at start, and polls that write nothing of the world.
     private static readonly string[] NeedNoIsolation =
     [
-        "ContentUsage", "DatabaseClock", "DatabaseReadiness", "DirectiveTables", "OwnerStore", "RadiusCheck", "RemovalOrders",
-        "RevisionMirror", "StandbyCheck", "TransferLog",
+        "ContentUsage", "DatabaseClock", "DatabaseReadiness", "DirectiveTables", "OwnerStore", "ParcelTable", "RadiusCheck",
+        "RemovalOrders", "RevisionMirror", "StandbyCheck", "TransferLog",
     ];
 
     /// <summary>

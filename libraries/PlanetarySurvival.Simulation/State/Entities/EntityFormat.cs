@@ -180,14 +180,14 @@ internal static class EntityFormat
         var isStructure = item.Number is >= Inventory.ItemCount and < ItemId.BagMin;
         if (motion > EntityMotion.Message || isStructure != structure is not null || (isStructure && motion != EntityMotion.None) ||
             components.Length > ComponentBlock.EntityBytesMax ||
-            !(motion == EntityMotion.Message ? components.Length >= Envelope.HeaderSize : ComponentBlock.IsValid(components)))
+            !(motion == EntityMotion.Message ? components.Length >= BodilessFormat.HeaderSize : ComponentBlock.IsValid(components)))
             reader.Fail();
 
         var body = isStructure ? BodyRecord.AtRest(id, shape, 0, 0, 0, 0) : EntityRecord.FreeBody(id, shape, kilograms, 0, 0, 0);
         return new EntityRecord(body, item, units, structure)
         {
             HasOwnShape = (flags & OwnShapeFlag) != 0,
-            Kind = motion == EntityMotion.Message ? Letter.KindOf(type, components)
+            Kind = motion == EntityMotion.Message ? RecordKind.Bodiless
                 : motion != EntityMotion.None ? EntityRecord.KindOf(motion)
                 : isStructure ? RecordKind.Structure
                 : RecordKind.Drop,

@@ -10,7 +10,7 @@ using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>The state of anything in a region that is not a player: an item drop, a structure, an entity of the game, or a message on its way.</summary>
+/// <summary>The state of anything in a region that is not a player: an item drop, a structure, or an entity of the game.</summary>
 /// <param name="Body">Its position and motion.</param>
 /// <param name="Item">The item that an item drop holds, or a structure's type.</param>
 /// <param name="Units">An item drop's quantity. For a structure, 1 plus its damage points; otherwise 1.</param>
@@ -47,7 +47,7 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         _ => EntityMotion.Message,
     };
 
-    /// <summary>The number of the game's entity type, or of the message.</summary>
+    /// <summary>The number of the game's entity type.</summary>
     public ushort Type { get; init; }
 
     /// <summary>Rises when a handler changes it, and when an entity of the game changes its region. Of two copies, the higher one is newer.</summary>
@@ -59,33 +59,22 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     /// <summary>Whether the game has turned off a structure's collisions.</summary>
     public bool IsPassable { get; init; }
 
-    /// <summary>Its <see cref="ComponentBlock"/>; for a message, see <see cref="Envelope"/>.</summary>
+    /// <summary>Its <see cref="ComponentBlock"/>; without a body, see <see cref="BodilessFormat"/>.</summary>
     public EntityComponents Components { get; init; }
 
     public bool IsDrop => Kind == RecordKind.Drop;
 
-    public bool IsMessage => Kind == RecordKind.Message;
-
-    public bool HasBody => Kind < RecordKind.Message;
-
-    /// <summary>Whether it is one of the <see cref="DormantRecords"/>.</summary>
-    public bool IsDormant => Kind >= RecordKind.Timer;
+    public bool HasBody => Kind != RecordKind.Bodiless;
 
     public bool IsOfGame => Kind is RecordKind.Static or RecordKind.Rigid or RecordKind.Walker;
 
     /// <summary>See <see cref="Expiry"/>.</summary>
-    public uint ExpiresAt => Components is var components && Kind == RecordKind.OwedItems ? OwedItems.Of(components).ExpiresAt
-        : HasBody ? Expiry.In(components.Bytes)
-        : Expiry.Never;
+    public uint ExpiresAt => Components is var components && HasBody ? Expiry.In(components.Bytes) : Expiry.Never;
 
     /// <summary>Item drops have none: they can wait for a visitor.</summary>
-    public WakeTime WakeTime => Kind switch
-    {
-        RecordKind.Timer => new(DueAt: Envelope.Of(Components).ExpiresAt),
-        RecordKind.Message => Letter.Of(this) is not { Kind: not LetterKind.Unknown } letter ? default
-            : letter.IsWaiting ? new(ExpiresAt: letter.ExpiresAt) : new(DueAt: 0),
-        _ => IsOfGame && ExpiresAt is not Expiry.Never and var seconds ? new(ExpiresAt: 1000L * seconds) : default,
-    };
+    public WakeTime WakeTime => !HasBody ? BodilessFormat.WakeTimeOf(BodilessFormat.Read(this))
+        : IsOfGame && ExpiresAt is not Expiry.Never and var seconds ? new(ExpiresAt: 1000L * seconds)
+        : default;
 
     /// <summary>Whether it is neither a rigid body nor a structure.</summary>
     public bool IsOutsidePhysics => Kind is not (RecordKind.Drop or RecordKind.Structure or RecordKind.Rigid);
@@ -144,6 +133,13 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         };
     }
 
+    /// <summary>A place without a body.</summary>
+    public static EntityRecord Bodiless(BodyId id, WorldPosition place)
+    {
+        var metres = DoubleVector.From(place);
+        return new(FreeBody(id, default, 0, metres.X, metres.Y, metres.Z) with { IsAsleep = true }, default, 1) { Kind = RecordKind.Bodiless };
+    }
+
     /// <summary>The kind of a static, rigid or walking entity.</summary>
     public static RecordKind KindOf(EntityMotion motion) =>
         motion == EntityMotion.Static ? RecordKind.Static : motion == EntityMotion.Rigid ? RecordKind.Rigid : RecordKind.Walker;
@@ -174,13 +170,11 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     public Stock Items(GameContent content)
     {
         var components = Components;
-        var items = Structure?.State.Items ?? (HasBody ? HeldItems.In(components.Bytes) : Letter.Of(this).Items);
+        var items = Structure?.State.Items ?? (HasBody ? HeldItems.In(components.Bytes) : BodilessFormat.Read(this).Items);
         if (Structure is not null)
             items.Add(content.FindStructure(Item.Number)?.Cost ?? default);
         if (IsDrop)
             items[Item] = Units;
-        if (Kind == RecordKind.OwedItems && OwedItems.Of(Components) is var owed)
-            items[owed.Item] = owed.Units;
         return items;
     }
 

@@ -6,7 +6,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// A region's static and walking entities, and its pending messages. Entities away from players sleep in a grid, where no tick touches them.
+/// A region's static and walking entities. Those away from players sleep in a grid, where no tick touches them.
 /// <see cref="RegionEntities"/> adds, changes and removes them, and logs that.
 /// </summary>
 internal sealed class GameEntities
@@ -18,88 +18,29 @@ internal sealed class GameEntities
 
     // Those that are awake come first.
     private readonly List<GameEntity> _entities = [];
-    private readonly List<GameEntity> _messages = [];
-    private readonly Dictionary<EntityId, int> _messagesBySender = [];
-    private readonly Dictionary<EntityId, int> _waitingByRecipient = [];
-    private readonly Dictionary<(EntityId From, WorldPosition To), int> _travelling = [];
 
     // The first sleeper of each cell. The others are linked to it.
     private readonly Dictionary<(long X, long Y, long Z), GameEntity?> _cells = [];
 
-    public DormantRecords Dormant { get; } = new();
-
-    /// <summary>Entities and messages together, without the <see cref="Dormant"/> records.</summary>
-    public int Count => _entities.Count + _messages.Count;
-
-    /// <summary>
-    /// What counts against <see cref="RegionEntities.CountMax"/> when regions merge. Dormant records have a higher limit.
-    /// </summary>
-    public int Weight => Math.Max(Count, Dormant.All.Count * RegionEntities.CountMax / DormantRecords.TimersMax);
-
-    public int EntityCount => _entities.Count;
+    public int Count => _entities.Count;
 
     public int AwakeCount { get; private set; }
-
-    /// <summary>How many of the messages are <see cref="OwedItems"/>.</summary>
-    public int OwedCount { get; private set; }
-
-    /// <summary>How many of the messages are <see cref="Letter.IsWaiting"/>.</summary>
-    public int WaitingCount { get; private set; }
-
-    public bool HasBusyMessages => _messages.Count > WaitingCount;
 
     /// <summary>Valid until an entity comes, goes, wakes or falls asleep.</summary>
     public ReadOnlySpan<GameEntity> Awake => CollectionsMarshal.AsSpan(_entities)[..AwakeCount];
 
-    /// <summary>Valid until a message comes or goes.</summary>
-    public ReadOnlySpan<GameEntity> Messages => CollectionsMarshal.AsSpan(_messages);
-
-    /// <summary>The awake entities, then the sleeping ones, then the messages, then the dormant records.</summary>
-    public GameEntity this[int row] =>
-        row < _entities.Count ? _entities[row] : row < Count ? _messages[row - _entities.Count] : Dormant.All[row - Count];
+    /// <summary>The awake entities, then the sleeping ones.</summary>
+    public GameEntity this[int row] => _entities[row];
 
     public GameEntity? Find(BodyId id) => _byId.Count == 0 ? null : _byId.GetValueOrDefault(id);
 
-    public int MessagesFrom(EntityId sender) => _messagesBySender.GetValueOrDefault(sender);
-
-    /// <summary>Counts the messages that are on their way out of this region: a sender's, and all that go to one other region.</summary>
-    public (int FromSender, int ToTarget, int FromSenderToTarget) CountOutgoing(RegionId own, EntityId sender, RegionId target)
-    {
-        var counts = (FromSender: 0, ToTarget: 0, FromSenderToTarget: 0);
-        foreach (var ((from, to), count) in _travelling)
-        {
-            var isToTarget = target.Contains(to);
-            counts.ToTarget += isToTarget ? count : 0;
-            counts.FromSender += from == sender && !own.Contains(to) ? count : 0;
-            counts.FromSenderToTarget += from == sender && isToTarget ? count : 0;
-        }
-
-        return counts;
-    }
-
-    public int WaitingFor(EntityId recipient) => _waitingByRecipient.GetValueOrDefault(recipient);
-
-    public void Replace(GameEntity entity, in EntityRecord record)
-    {
-        if (!record.HasBody)
-        {
-            CountMessage(entity.Record, -1);
-            CountMessage(record, 1);
-        }
-
-        entity.Record = record;
-    }
-
     public void Add(in EntityRecord record, bool isAwake)
     {
-        var list = ListOf(record);
-        var entity = new GameEntity(record) { Row = list.Count };
+        var entity = new GameEntity(record) { Row = _entities.Count };
         _byId.Add(record.Body.Id, entity);
-        list.Add(entity);
-        if (!record.HasBody)
-            CountMessage(record, 1);
-        else if (isAwake)
-            Swap(_entities, entity.Row, AwakeCount++);
+        _entities.Add(entity);
+        if (isAwake)
+            Swap(entity.Row, AwakeCount++);
         else
             Link(entity);
     }
@@ -109,15 +50,12 @@ internal sealed class GameEntities
         if (!_byId.Remove(id, out var entity))
             return false;
 
-        var list = ListOf(entity.Record);
-        if (list == _entities && entity.Row < AwakeCount)
-            Swap(list, entity.Row, --AwakeCount);
-        else if (list == _entities)
-            Unlink(entity);
+        if (entity.Row < AwakeCount)
+            Swap(entity.Row, --AwakeCount);
         else
-            CountMessage(entity.Record, -1);
-        Swap(list, entity.Row, list.Count - 1);
-        list.RemoveAt(list.Count - 1);
+            Unlink(entity);
+        Swap(entity.Row, _entities.Count - 1);
+        _entities.RemoveAt(_entities.Count - 1);
         return true;
     }
 
@@ -139,20 +77,18 @@ internal sealed class GameEntities
     /// <summary>Puts an awake entity to sleep. The last awake one takes its row.</summary>
     public void Sleep(GameEntity entity)
     {
-        Swap(_entities, entity.Row, --AwakeCount);
+        Swap(entity.Row, --AwakeCount);
         Link(entity);
     }
 
     private static (long X, long Y, long Z) CellOf(WorldPosition place) => (place.X >> CellShift, place.Y >> CellShift, place.Z >> CellShift);
 
-    private static void Swap(List<GameEntity> list, int one, int other)
+    private void Swap(int one, int other)
     {
-        (list[one], list[other]) = (list[other], list[one]);
-        list[one].Row = one;
-        list[other].Row = other;
+        (_entities[one], _entities[other]) = (_entities[other], _entities[one]);
+        _entities[one].Row = one;
+        _entities[other].Row = other;
     }
-
-    private List<GameEntity> ListOf(in EntityRecord record) => record.HasBody ? _entities : record.IsDormant ? Dormant.All : _messages;
 
     private void WakeNear(GameEntity? sleeper, WorldPosition place, int metres)
     {
@@ -163,29 +99,7 @@ internal sealed class GameEntities
                 continue;
 
             Unlink(entity);
-            Swap(_entities, entity.Row, AwakeCount++);
-        }
-    }
-
-    private void CountMessage(in EntityRecord message, int change)
-    {
-        if (message.IsDormant)
-        {
-            Dormant.Count(message, change);
-            return;
-        }
-
-        OwedCount += message.Kind == RecordKind.OwedItems ? change : 0;
-        var letter = Letter.Of(message);
-        WaitingCount += letter.IsWaiting ? change : 0;
-        Add(letter.IsWaiting ? _waitingByRecipient : _messagesBySender, letter.IsWaiting ? letter.To.Id : letter.From.Id);
-        if (letter is { Travels: true, IsWaiting: false })
-            Add(_travelling, (letter.From.Id, letter.To.Place));
-
-        void Add<TKey>(Dictionary<TKey, int> counts, TKey key) where TKey : notnull
-        {
-            if ((counts[key] = counts.GetValueOrDefault(key) + change) == 0)
-                counts.Remove(key);
+            Swap(entity.Row, AwakeCount++);
         }
     }
 
@@ -233,15 +147,6 @@ internal sealed class GameEntity(EntityRecord record)
 
     /// <summary>For how long no player has been near.</summary>
     public uint LonelyTicks { get; set; }
-
-    /// <summary>The earliest tick of a message's next attempt.</summary>
-    public uint RetryTick { get; set; }
-
-    /// <summary>The tick of a message's first attempt here, or since it was readdressed.</summary>
-    public uint? SinceTick { get; set; }
-
-    /// <summary>The earliest tick at which a message's recipient is searched for again.</summary>
-    public uint SearchTick { get; set; }
 
     public int Row { get; set; }
 

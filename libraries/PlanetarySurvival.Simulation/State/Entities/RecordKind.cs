@@ -11,15 +11,6 @@ internal enum RecordKind : byte
     Rigid,
     Walker,
 
-    /// <summary>A <see cref="Letter"/> on its way. It has no body, and neither have the following kinds.</summary>
-    Message,
-
-    /// <summary>See <see cref="State.OwedItems"/>.</summary>
-    OwedItems,
-
-    /// <summary>A <see cref="Letter"/> that is not due yet. No tick touches it, nor the following kind.</summary>
-    Timer,
-
-    /// <summary>See <see cref="VisitedCells"/>.</summary>
-    Visits,
+    /// <summary>The row of a message, a timer or the like; see <see cref="BodilessFormat"/>.</summary>
+    Bodiless,
 }

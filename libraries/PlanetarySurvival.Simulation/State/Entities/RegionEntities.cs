@@ -9,12 +9,12 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// A region's item drops, structures, game entities and messages. Adding, changing and removing one also writes its log entry and marks it as unsaved.
+/// A region's item drops, structures, game entities and bodiless records. Adding, changing and removing one also writes its log entry and marks it as unsaved.
 /// </summary>
 internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedParts unsaved)
 {
     /// <summary>
-    /// The most item drops and rigid entities in one region, the most structures, the most static and walking entities, and the most pending messages. Each has
+    /// The most item drops and rigid entities in one region, the most structures, and the most static and walking entities. Each has
     /// its own limit, so that litter cannot block building.
     /// </summary>
     public const int CountMax = 1024;
@@ -41,19 +41,24 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     private BodyExtent? _extent;
     private uint _ticksInMotion;
 
-    /// <summary>The static and walking entities, and the messages.</summary>
+    /// <summary>The static and walking entities.</summary>
     public GameEntities Game { get; } = new();
 
-    public int Count => ActiveCount + Game.Dormant.All.Count;
+    public BodilessRecords Bodiless { get; } = new(log, unsaved);
+
+    public int Count => ActiveCount + Bodiless.Count;
 
     /// <summary>The item drops, rigid entities and structures. They have the first rows.</summary>
     public int BodyCount => FreeCount + _frozen.Count;
 
-    /// <summary>The rows before the <see cref="DormantRecords"/>.</summary>
+    /// <summary>The rows before the <see cref="Bodiless"/> records.</summary>
     public int ActiveCount => BodyCount + Game.Count;
 
     /// <summary>The rows that clients and neighbours see: the bodies, and the game's entities that are awake.</summary>
     public int VisibleCount => BodyCount + Game.AwakeCount;
+
+    /// <summary>What the game's entities, messages and timers count against <see cref="CountMax"/> when regions merge.</summary>
+    public int GameWeight => Math.Max(Game.Count, Bodiless.Weight);
 
     public int StructureCount { get; private set; }
 
@@ -72,12 +77,10 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     public int SweptRow { get; set; }
 
     /// <summary>How many more static and walking entities fit.</summary>
-    public int RoomForEntities => Math.Min(CountMax - Game.EntityCount, RestoredMax - Game.Count);
-
-    public int RoomForMessages => Math.Min(CountMax - Game.Messages.Length + Game.OwedCount, RestoredMax - Game.Count);
+    public int RoomForEntities => CountMax - Game.Count;
 
     /// <summary>The log entry of the last change that was not an update of a walker. Those never end, so they do not hurry a checkpoint.</summary>
-    public ulong UrgentNumber { get; private set; }
+    public ulong UrgentNumber { get => Math.Max(field, Bodiless.ChangedNumber); private set; }
 
     /// <summary>The entities whose state changed since the neighbours were last sent their copies.</summary>
     public HashSet<BodyId> Changed { get; } = [];
@@ -111,16 +114,18 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     public uint? ArrangementInside { get; set; }
 
     /// <summary>The entity at a row: 0 to <see cref="Count"/>. Rows move when entities come and go.</summary>
-    public EntityRecord this[int row] =>
-        row < FreeCount ? Filled(_world![row]) : row < BodyCount ? _frozen[row - FreeCount] : Game[row - BodyCount].Record;
+    public EntityRecord this[int row] => row < FreeCount ? Filled(_world![row])
+        : row < BodyCount ? _frozen[row - FreeCount]
+        : row < ActiveCount ? Game[row - BodyCount].Record
+        : Bodiless.All[row - ActiveCount].ToEntity();
 
     /// <summary>The structures, and the item drops that are leaving.</summary>
     public ReadOnlySpan<EntityRecord> Frozen => CollectionsMarshal.AsSpan(_frozen);
 
     /// <summary>Whether a region cannot load all of these.</summary>
     public static bool AreTooMany(IReadOnlyCollection<EntityRecord> entities) => entities.Count > RestoredMax &&
-        entities.CountBy(entity => (entity.IsOutsidePhysics, entity.IsDormant))
-            .Any(group => group.Value > (group.Key.IsDormant ? DormantRecords.RestoredMax : RestoredMax));
+        entities.CountBy(entity => (entity.IsOutsidePhysics, entity.HasBody))
+            .Any(group => group.Value > (group.Key.HasBody ? RestoredMax : BodilessRecords.LoadedMax));
 
     /// <summary>The body at a row below <see cref="FreeCount"/>. It is cheaper to get than the whole record.</summary>
     public BodyRecord FreeBody(int row) => _world![row];
@@ -129,8 +134,10 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         : row < BodyCount ? Frozen[row - FreeCount].Body.Place
         : Game[row - BodyCount].Record.Body.Place;
 
-    public BodyId IdOf(int row) =>
-        row < FreeCount ? _world!.IdOf(row) : row < BodyCount ? Frozen[row - FreeCount].Body.Id : Game[row - BodyCount].Record.Body.Id;
+    public BodyId IdOf(int row) => row < FreeCount ? _world!.IdOf(row)
+        : row < BodyCount ? Frozen[row - FreeCount].Body.Id
+        : row < ActiveCount ? Game[row - BodyCount].Record.Body.Id
+        : Bodiless.All[row - ActiveCount].Id;
 
     /// <inheritdoc cref="BodyWorld.NextNear"/>
     public int NextFreeNear(int row, WorldPosition place, double metres) => _world?.NextNear(row, place, metres) ?? -1;
@@ -145,7 +152,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
     public bool IsParcel(int row) => row >= FreeCount && Frozen[row - FreeCount].Structure is null && IsParcel(Frozen[row - FreeCount]);
 
-    public bool Contains(BodyId id) => _free.ContainsKey(id) || _frozenRows.ContainsKey(id) || Game.Find(id) is not null;
+    public bool Contains(BodyId id) =>
+        _free.ContainsKey(id) || _frozenRows.ContainsKey(id) || Game.Find(id) is not null || Bodiless.Find(id) is not null;
 
     public bool TryGet(BodyId id, out EntityRecord entity)
     {
@@ -153,6 +161,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             entity = resident.Record;
         else if (_world is not null && _world.TryGet(id, out var body))
             entity = Filled(body);
+        else if (Bodiless.Find(id) is { } record)
+            entity = record.ToEntity();
         else
             return TryGetFrozen(id, out entity);
         return true;
@@ -193,21 +203,13 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Adds a body and logs it as given, or returns why not and changes nothing.</summary>
     public BodyRefusal Add(in EntityRecord entity, bool wakes = false)
     {
-        var isFull = !entity.HasBody ? RoomForMessages <= 0
-            : entity.IsOutsidePhysics ? RoomForEntities <= 0
+        var isFull = entity.IsOutsidePhysics ? RoomForEntities <= 0
             : entity.Structure is null ? RoomForDrops <= 0
             : StructureCount >= CountMax;
         var refusal = isFull && !TryGet(entity.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(wakes ? entity.Awake() : entity, isAwake: true);
         if (refusal == BodyRefusal.None)
             Log(entity);
         return refusal;
-    }
-
-    /// <summary>Adds and logs a record without a body, for which the caller has ensured room.</summary>
-    public void Insert(in EntityRecord record)
-    {
-        Invariant.Holds(Restore(record) == BodyRefusal.None, "a region takes a record for which it has room");
-        Log(record);
     }
 
     /// <summary>How many item drops a player has lying here.</summary>
@@ -239,9 +241,13 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         if (Contains(entity.Body.Id))
             return BodyRefusal.IdTaken;
-        if (entity.IsDormant
-            ? Game.Dormant.All.Count >= DormantRecords.RestoredMax
-            : (entity.IsOutsidePhysics ? Game.Count : BodyCount) >= RestoredMax)
+        if (!entity.HasBody)
+        {
+            Bodiless.Restore(BodilessFormat.Read(entity));
+            return BodyRefusal.None;
+        }
+
+        if ((entity.IsOutsidePhysics ? Game.Count : BodyCount) >= RestoredMax)
             return BodyRefusal.RegionFull;
 
         NextExpiry = Math.Min(NextExpiry, entity.ExpiresAt);
@@ -290,7 +296,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         NextExpiry = Math.Min(NextExpiry, entity.ExpiresAt);
         if (Game.Find(id) is { } resident)
         {
-            Game.Replace(resident, entity);
+            resident.Record = entity;
             LogUpdate(resident);
             return;
         }
@@ -343,20 +349,22 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     public bool Remove(BodyId id)
     {
         if (!Detach(id))
-            return false;
+            return Bodiless.Remove(id);
 
         unsaved.Entities[id] = UrgentNumber = log.EntityGone(id);
         return true;
     }
 
     /// <summary>Whether an entity is neither moved nor taken: it may be in another region already, or is a structure.</summary>
-    public bool IsFrozen(BodyId id) => _frozenRows.ContainsKey(id) || Game.Find(id) is { IsFrozen: true };
+    public bool IsFrozen(BodyId id) =>
+        _frozenRows.ContainsKey(id) || Game.Find(id) is { IsFrozen: true } || Bodiless.Messages.Find(id) is { IsFrozen: true };
 
     /// <summary>From now on the entity may be in another region: it is kept as it is.</summary>
     public void Freeze(BodyId id)
     {
         Game.Find(id)?.IsFrozen = true;
-        if (!TryGet(id, out var entity))
+        Bodiless.Messages.Find(id)?.IsFrozen = true;
+        if (!TryGet(id, out var entity) || !entity.HasBody)
             return;
 
         if (entity.Structure is not null && _leavingStructures.Add(id))
@@ -369,6 +377,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     public void Thaw(BodyId id)
     {
         Game.Find(id)?.IsFrozen = false;
+        Bodiless.Messages.Find(id)?.IsFrozen = false;
         if (_leavingStructures.Remove(id))
             ChangedStructures.Add(id);
         if (TryGetFrozen(id, out var entity) && entity.Structure is null && Detach(id))
@@ -455,6 +464,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         if (Game.Remove(id))
             return true;
+        if (!_free.ContainsKey(id) && !_frozenRows.ContainsKey(id))
+            return false;
 
         Arrangement++;
         _moving.Remove(id);
@@ -464,9 +475,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             return _world!.Remove(id);
         }
 
-        if (!_frozenRows.Remove(id, out var row))
-            return false;
-
+        _frozenRows.Remove(id, out var row);
         var entity = _frozen[row];
         FrozenArrangement++;
         CountOwned(entity.Owner, entity.Structure is not null, -1);

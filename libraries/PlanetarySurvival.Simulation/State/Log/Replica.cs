@@ -314,7 +314,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         }
 
         return !reader.Failed && Players.Count <= PlayersMax &&
-            Entities.Count <= 2 * RegionEntities.RestoredMax + DormantRecords.RestoredMax;
+            Entities.Count <= 2 * RegionEntities.RestoredMax + BodilessRecords.CountMax;
     }
 
     private bool TryApplyGround(ulong number, ref WireReader reader)

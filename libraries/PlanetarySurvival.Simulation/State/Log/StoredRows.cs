@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Messaging;
 
 namespace PlanetarySurvival.Simulation.State;
 
@@ -22,6 +23,15 @@ internal static class StoredRows
         return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is var entity && reader.Complete
             ? entity.WakeTime
             : default;
+    }
+
+    /// <summary>The parcel or receipt in a row that is written; null for any other.</summary>
+    public static ParcelRecord? ParcelOf(EntitySave row)
+    {
+        var reader = new WireReader(row.State);
+        return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is { HasBody: false } entity && reader.Complete
+            ? BodilessFormat.Read(entity) as ParcelRecord
+            : null;
     }
 
     public static InvalidDataException Unreadable(ChunkId chunk) =>

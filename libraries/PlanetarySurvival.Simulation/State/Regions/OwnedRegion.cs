@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
@@ -36,6 +37,8 @@ internal sealed class OwnedRegion
     public List<Player> Players { get; } = [];
 
     public RegionEntities Entities { get; private set; }
+
+    public BodilessRecords Bodiless => Entities.Bodiless;
 
     public RegionLog Log { get; } = new();
 
@@ -80,6 +83,20 @@ internal sealed class OwnedRegion
     /// <summary>Finds an entity that a handler may change: it has a body, and is not on its way to another region.</summary>
     public bool TryGetResident(BodyId id, out EntityRecord entity) => Entities.TryGet(id, out entity) && entity.HasBody &&
         !(entity.Structure is null ? Entities.IsFrozen(id) || Transfers.IsLeaving(id) : Entities.IsLeaving(id));
+
+    /// <summary>Whether an entity is here, and may be in another region already. Neither it nor its timers may change then.</summary>
+    public bool IsDeparting(BodyId id) => Entities.Contains(id) && !TryGetResident(id, out _);
+
+    /// <summary>Whether a timer goes with an entity that is departing.</summary>
+    public bool IsDeparting(GameTimer timer) => timer.Carrier is { } carrier && IsDeparting(carrier);
+
+    /// <summary>The nearest place in the region. Players and entities can be a few metres outside.</summary>
+    public WorldPosition Inside(WorldPosition place)
+    {
+        var last = (long)Id.EdgeMetres * WorldPosition.UnitsPerMetre - 1;
+        return new(Math.Clamp(place.X, Origin.X, Origin.X + last), Math.Clamp(place.Y, Origin.Y, Origin.Y + last),
+            Math.Clamp(place.Z, Origin.Z, Origin.Z + last));
+    }
 
     /// <summary>
     /// An id for a new body, hashed from region, epoch and a counter. Among a million bodies the chance of a collision is 1 in 30 million; if the two meet

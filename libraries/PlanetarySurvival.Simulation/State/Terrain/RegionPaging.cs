@@ -11,6 +11,9 @@ internal sealed class RegionPaging
     /// <summary>The chunks for the next request.</summary>
     public List<ChunkId> Wanted { get; } = [];
 
+    /// <summary>The chunks at which orders of the game have waited since the last round.</summary>
+    public HashSet<ChunkId> Awaited { get; } = [];
+
     /// <summary>Rows that were read and are not applied yet.</summary>
     public Queue<ChunkEdits> Arrived { get; } = [];
 
@@ -21,4 +24,14 @@ internal sealed class RegionPaging
     /// Whether a request may start. With one at a time, a chunk stays paged out from its request until its row is applied, so the row cannot be stale.
     /// </summary>
     public bool IsIdle => Request is null && Arrived.Count == 0;
+
+    /// <summary>Whether the edits around a place are in memory. Otherwise they are paged in.</summary>
+    public bool TryUse(WorldPosition place)
+    {
+        if (!PagedOut.IsNear(place))
+            return true;
+
+        Awaited.Add(ChunkId.At(place));
+        return false;
+    }
 }

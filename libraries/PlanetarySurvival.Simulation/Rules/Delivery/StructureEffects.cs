@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
@@ -20,33 +21,38 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
 
     private (uint Tick, int Count) _orders;
 
-    /// <summary>Null if the order belongs to another region. With any refusal but too soon it is undelivered.</summary>
-    public ActionRefusal? Apply(
-        OwnedRegion region, in EntityRecord message, in Letter letter, in StructureOrder order, Transaction transaction)
+    public DeliveryResult Apply(OwnedRegion region, in Message message, Transaction transaction)
     {
-        var id = new BodyId(letter.To.Id.Value);
-        if (!region.Id.Contains(letter.To.Place) && !region.Entities.Contains(id))
-            return null;
+        var id = new BodyId(message.To.Id.Value);
+        if (!region.Id.Contains(message.To.Place) && !region.Entities.Contains(id))
+            return DeliveryResult.NotHere;
 
         _orders = (world.Tick, _orders.Tick == world.Tick ? _orders.Count + 1 : 1);
         if (_orders.Count > OrdersPerTickMax)
-            return ActionRefusal.TooSoon;
+            return DeliveryResult.Busy;
+        if (!transaction.HasRoomToAnswer(region))
+            return DeliveryResult.Delayed;
 
-        var effects = new GameEffects { Delivered = 1, Taken = letter.Items };
-        var asking = letter.Reseal(message, letter.To.Place);
-        var refusal = letter.Kind == LetterKind.Build ? Build(region, asking, order, transaction, ref effects)
-            : !region.Entities.TryGet(id, out var entity) || entity.Structure is null ? ActionRefusal.Nothing
-            : Change(region, asking, letter, order, entity, transaction, ref effects);
-        if (refusal == ActionRefusal.None)
+        var (payload, subject) = (message.Payload, message.To);
+        var order = StructureOrder.Read(payload.Bytes);
+        var effects = new GameEffects { Taken = message.Items };
+        var outcome = message.Purpose == MessagePurpose.Build ? Build(region, message, order, transaction, ref effects, ref subject)
+            : !region.Entities.TryGet(id, out var entity) || entity.Structure is null ? ActionRefusal.Gone
+            : Change(region, message, order, entity, transaction, ref effects);
+        if (outcome == ActionRefusal.TooSoon)
+            return DeliveryResult.Delayed;
+
+        if (outcome == ActionRefusal.None)
             transaction.Committed?.Invoke(region, effects);
-        return refusal;
+        return transaction.Answer(region, message with { To = subject }, outcome);
     }
 
     private ActionRefusal Build(
-        OwnedRegion region, in EntityRecord message, in StructureOrder order, Transaction transaction, ref GameEffects effects)
+        OwnedRegion region, in Message message, in StructureOrder order, Transaction transaction, ref GameEffects effects,
+        ref EntityAddress subject)
     {
         // A type of a newer build waits for that.
-        if (world.Content.FindStructure(order.Value) is not { } kind || region.Paging.PagedOut.IsNear(order.Foot))
+        if (world.Content.FindStructure(order.Value) is not { } kind || !region.Paging.TryUse(order.Foot))
             return ActionRefusal.TooSoon;
 
         var action = new BuiltInAction
@@ -64,21 +70,20 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         if (refusal == ActionRefusal.None)
         {
             effects.Given = kind.Cost;
+            subject = Surroundings.Of(built);
             Record(StructureEventKind.Built, order.By, built);
         }
-        else if (refusal != ActionRefusal.TooSoon && region.Entities.Contains(message.Body.Id))
+        else if (refusal != ActionRefusal.TooSoon)
         {
-            // An order that is refused on arrival is tried once more, by the region that then holds it.
-            transaction.Report(
-                nameof(GameContext.Build), Letter.Of(message).From.Id, $"No {kind.Name} is built at {order.Foot}: {refusal}.");
+            transaction.Report(nameof(GameContext.Build), message.From.Id, $"No {kind.Name} is built at {order.Foot}: {refusal}.");
         }
 
         return refusal;
     }
 
     private ActionRefusal Change(
-        OwnedRegion region, in EntityRecord message, in Letter letter, in StructureOrder order, in EntityRecord entity,
-        Transaction transaction, ref GameEffects effects)
+        OwnedRegion region, in Message message, in StructureOrder order, in EntityRecord entity, Transaction transaction,
+        ref GameEffects effects)
     {
         var id = entity.Body.Id;
         if (entity.KindIn(world.Content) is not { } kind)
@@ -86,8 +91,8 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
 
         var action = new BuiltInAction
         {
-            Kind = letter.Kind == LetterKind.Damage ? PlayerActionKind.Strike
-                : letter.Kind == LetterKind.Mend ? PlayerActionKind.Mend
+            Kind = message.Purpose == MessagePurpose.Damage ? PlayerActionKind.Strike
+                : message.Purpose == MessagePurpose.Mend ? PlayerActionKind.Mend
                 : PlayerActionKind.Dismantle,
             By = order.By,
             IsByRule = true,
@@ -95,16 +100,16 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
             Target = Surroundings.Of(entity),
             Structure = kind.Name,
         };
-        if (letter.From.Id != letter.To.Id && transaction.Ask(region, message, action) is not ActionRefusal.None and var refusal)
+        if (message.From.Id != message.To.Id && transaction.Ask(region, message, action) is not ActionRefusal.None and var refusal)
             return refusal;
         if (contents.Prepare(region, id) is not { } part)
             return ActionRefusal.TooSoon;
 
         region.Entities.TryGet(id, out var current);
-        var damage = letter.Kind == LetterKind.Mend ? Math.Max(0, (long)current.Blows - order.Value) : (long)current.Blows + order.Value;
-        if (letter.Kind == LetterKind.Remove || (kind.Strength > 0 && damage >= kind.Strength))
+        var damage = Math.Max(0, current.Blows + (message.Purpose == MessagePurpose.Mend ? -order.Value : order.Value));
+        if (message.Purpose == MessagePurpose.Remove || (kind.Strength > 0 && damage >= kind.Strength))
         {
-            var cause = letter.Kind == LetterKind.Remove ? RemovalCause.Despawned : RemovalCause.Destroyed;
+            var cause = message.Purpose == MessagePurpose.Remove ? RemovalCause.Despawned : RemovalCause.Destroyed;
             return Remove(part, id, new EntityRemoval(cause, order.By), transaction, ref effects);
         }
 
@@ -116,8 +121,7 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
     private ActionRefusal Remove(RunningBase part, BodyId id, in EntityRemoval removal, Transaction transaction, ref GameEffects effects)
     {
         var region = part.Region;
-        if (region.Entities.Game.Count + transaction.Outbox.Count + RemainsMax > RegionEntities.RestoredMax ||
-            !transaction.TryRunOnRemoved(region, id, removal))
+        if (region.Bodiless.Owed.Count + RemainsMax > OwedItems.CountMax || !transaction.TryRunOnRemoved(region, id, removal))
             return ActionRefusal.TooSoon;
 
         var (entity, items) = contents.TakeStock(part, id);
@@ -132,8 +136,7 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         foreach (var remains in Ruins.Of(entity.Body, items, region.NextBody, world))
         {
             if (!region.Entities.TryAddLoot(remains.ExpiringAt(world.LitterExpiry), world.Options))
-                transaction.Loot.PutDown(
-                    region, new OwedItems(remains.Item, remains.Units, world.LitterExpiry), entity.Body.Place, dropsMax: 0);
+                transaction.Loot.PutDown(region, new Pile(remains.Item, remains.Units, world.LitterExpiry), entity.Body.Place, dropsMax: 0);
         }
 
         return ActionRefusal.None;

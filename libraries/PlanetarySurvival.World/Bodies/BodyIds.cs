@@ -1,6 +1,4 @@
-using PlanetarySurvival.World.Bodies;
-
-namespace PlanetarySurvival.Simulation.State;
+namespace PlanetarySurvival.World.Bodies;
 
 /// <summary>Makes ids of bodies that no other server makes.</summary>
 internal static class BodyIds

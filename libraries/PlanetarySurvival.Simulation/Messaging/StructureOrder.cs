@@ -2,10 +2,10 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 
-namespace PlanetarySurvival.Simulation.State;
+namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>
-/// The payload of a <see cref="Letter"/> that damages, mends, removes or builds a structure: Value (4), By (8), Yaw (2), X, Y, Z (24).
+/// The payload of a <see cref="Message"/> that damages, mends, removes or builds a structure: Value (4), By (8), Yaw (2), X, Y, Z (24).
 /// </summary>
 /// <param name="Value">The damage points, or the type that is built.</param>
 /// <param name="By">On whose behalf.</param>

@@ -1,0 +1,35 @@
+using System.Diagnostics.Metrics;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.GameServer.Telemetry;
+
+/// <summary>The gauges of a server's <see cref="Backlog"/>.</summary>
+internal static class BacklogGauges
+{
+    /// <summary>Stands for orders and returned items, which are no messages of the game.</summary>
+    private const string Mesh = "mesh";
+
+    public static void Create(Meter meter, Backlog backlog, GameDefinition? game)
+    {
+        var names = (game?.Handlers ?? []).Select(handler => handler.Event).Where(layout => layout?.Role == Layout.Roles.Message)
+            .Distinct().ToDictionary(layout => (int)layout!.Number, layout => layout!.Name);
+        names[0] = Mesh;
+        meter.CreateObservableGauge(
+            "game_backlog", () => ByKind(filling => filling.Count), description: "Timers, pending messages and named entities in this server's regions.");
+        meter.CreateObservableGauge(
+            "game_backlog_share", () => ByKind(filling => filling.Share), description: "The share of its limit that the fullest region uses.");
+        meter.CreateObservableGauge(
+            "game_late_seconds",
+            () => backlog.LateSeconds.Index().Where(late => late.Item > 0 || late.Index == 0)
+                .Select(late => new Measurement<double>(late.Item, [new("message", names.GetValueOrDefault(late.Index) ?? $"#{late.Index}")])),
+            description: "How late the oldest timer or message is that cannot take effect.");
+
+        Measurement<double>[] ByKind(Func<Filling, double> value) =>
+        [
+            new(value(backlog.Timers), [new("kind", "timers")]),
+            new(value(backlog.Messages), [new("kind", "messages")]),
+            new(value(backlog.NamedEntities), [new("kind", "named_entities")]),
+        ];
+    }
+}

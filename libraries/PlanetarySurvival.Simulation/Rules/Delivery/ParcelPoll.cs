@@ -1,0 +1,112 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+/// <summary>
+/// Collects the parcels for this server's regions (rule G11). A parcel's content and its <see cref="Receipt"/> share a log frame, and the
+/// receipt stays until the database no longer offers the parcel.
+/// </summary>
+internal sealed class ParcelPoll(ServerWorld world)
+{
+    private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
+
+    /// <summary>Without players, only parcels that are due can be expected.</summary>
+    private const uint TicksPerQuietPoll = 2 * ProtocolLimits.TickRate;
+
+    /// <summary>For each region and poll.</summary>
+    private const int CollectedMax = 128;
+
+    /// <summary>A later checkpoint then removes many saved records at once.</summary>
+    private const uint KeptTicks = 60 * ProtocolLimits.TickRate;
+
+    private bool _isInFlight;
+    private bool _wasFruitful;
+    private uint _askedTick;
+
+    public void Step()
+    {
+        var pause = world.Players.Count > 0 || _wasFruitful ? TicksPerPoll : TicksPerQuietPoll;
+        if (world.Game is not { } game || _isInFlight || world.Tick - _askedTick < pause)
+            return;
+
+        _askedTick = world.Tick;
+        var collectors = new List<ParcelCollector>();
+        foreach (var region in world.Regions)
+        {
+            if (!region.IsAuthoritative || region.Lifecycle.IsQuiescing)
+                continue;
+
+            ForgetSaved(region);
+            if (Math.Min(CollectedMax, RoomIn(region)) is > 0 and var room)
+                collectors.Add(new ParcelCollector(region.Id, region.Epoch, room, RecipientsIn(region, game)));
+        }
+
+        _isInFlight = collectors.Count > 0;
+        if (_isInFlight)
+            world.Output.Requests.Add(new CollectParcels(collectors, world.RunningMilliseconds));
+    }
+
+    public void Collected(ParcelsCollected answer)
+    {
+        _isInFlight = false;
+        _wasFruitful = answer.Rows?.Count > 0;
+        foreach (var collector in answer.Request.Regions)
+        {
+            if (world.Region(collector.Region) is not { IsAuthoritative: true } region || region.Epoch != collector.Epoch)
+                continue;
+
+            foreach (var row in answer.Rows?[region.Id] ?? [])
+            {
+                if (RoomIn(region) > 0 && StoredRows.ParcelOf(row) is Parcel parcel && region.Bodiless.Find(parcel.Id) is null or Parcel)
+                    Collect(region, parcel);
+            }
+        }
+    }
+
+    private static int RoomIn(OwnedRegion region) => Math.Min(region.Bodiless.Messages.RoomForArrivals, region.Bodiless.Parcels.Room);
+
+    // An entity's revision rises when it is grabbed.
+    private static ulong[] RecipientsIn(OwnedRegion region, GameDefinition game)
+    {
+        if (region.Players.Count == 0)
+            return [];
+
+        var released = Enumerable.Range(0, game.HasHoldableTypes ? region.Entities.FreeCount : 0).Select(row => region.Entities[row])
+            .Where(entity => entity.Revision > 0 && entity.TypeIn(game) is { IsHoldable: true });
+        return
+        [
+            .. region.Players.Where(player => player is { IsInGame: true, Transfer: null }).Select(player => player.Id.Value),
+            .. released.Select(entity => entity.Body.Id.Value),
+        ];
+    }
+
+    // No read is in flight, so the next one sees what is saved.
+    private void ForgetSaved(OwnedRegion region)
+    {
+        var parcels = region.Bodiless.Parcels;
+        var kept = parcels.Room < Parcels.CountMax / 2 ? 0 : KeptTicks;
+        for (var row = parcels.Count - 1; row >= 0 && !region.Dependencies.NeedsRewrite; row--)
+        {
+            var record = parcels.All[row];
+            if (!region.Unsaved.Entities.ContainsKey(record.Id) && world.Tick - (record.SavedTick ??= world.Tick) >= kept)
+                region.Bodiless.Remove(record.Id);
+        }
+    }
+
+    private void Collect(OwnedRegion region, Parcel parcel)
+    {
+        var (id, message) = (region.NextBody(), parcel.Message);
+        region.Bodiless.Put(new Receipt(parcel.Id, region.Origin));
+        if (parcel.Inner is not GameTimer timer)
+            region.Bodiless.Put(message with { Id = id, Place = region.Inside(parcel.Home) });
+        else if (timer.Carrier is { } carrier && region.TryGetResident(carrier, out var entity))
+            region.Bodiless.Put(timer.At(region.Inside(entity.Body.Place), id));
+        else if (world.RunningMilliseconds < parcel.DueAt)
+            region.Bodiless.Put(new Parcel(timer.At(region.Inside(timer.Place), id), parcel.Cause, parcel.DueAt));
+        else
+            region.Bodiless.Put(message.ReturningFrom(world.RunningMilliseconds) with { Id = id, Place = region.Inside(parcel.Home) });
+    }
+}

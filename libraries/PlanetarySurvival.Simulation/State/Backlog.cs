@@ -1,0 +1,62 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Messaging;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>What waits in a server's regions, for metrics. The tick writes it once a second, and other threads read it.</summary>
+internal sealed class Backlog(ServerWorld world)
+{
+    private readonly float[] _late = new float[256];
+
+    public Filling Timers { get; private set; }
+
+    public Filling Messages { get; private set; }
+
+    public Filling NamedEntities { get; private set; }
+
+    /// <summary>By the number of the game's message, how long the oldest has been stuck. Orders and returned items count as 0.</summary>
+    public float[] LateSeconds { get; } = new float[256];
+
+    public void Step()
+    {
+        if (world.Game is null || world.Tick % ProtocolLimits.TickRate != 0)
+            return;
+
+        Filling timers = default, messages = default, named = default;
+        Array.Clear(_late);
+        foreach (var region in world.Regions)
+        {
+            timers = timers.With(region.Bodiless.Timers.Count, Messaging.Timers.CountMax);
+            messages = messages.With(region.Bodiless.Messages.Count, PendingMessages.CountMax);
+            if (region.Id.Around(0).DistanceMetres(default) < 1)
+                named = named.With(region.Entities.Game.Count, RegionEntities.CountMax);
+            NoteLate(region.Bodiless);
+        }
+
+        (Timers, Messages, NamedEntities) = (timers, messages, named);
+        _late.CopyTo(LateSeconds, 0);
+    }
+
+    private void NoteLate(BodilessRecords records)
+    {
+        var now = world.Date.ToUnixTimeMilliseconds();
+        if (records.Timers.DueBy(now) is { } next)
+            NoteLate(next.Message, (now - next.DueAt) / 1000f);
+        foreach (var timer in records.Timers.WaitingCount > 0 ? records.Timers.All : [])
+            NoteLate(timer.Message, timer.IsStuck ? (now - timer.DueAt) / 1000f : 0);
+        foreach (var pending in records.Messages.All)
+            NoteLate(pending.Message, pending.IsStuck ? (float)(world.Tick - pending.SinceTick ?? 0) / ProtocolLimits.TickRate : 0);
+    }
+
+    private void NoteLate(in Message message, float seconds)
+    {
+        var number = message.IsOfGame ? message.Number : 0;
+        _late[number] = Math.Max(_late[number], seconds);
+    }
+}
+
+/// <summary>How many of something a server's regions hold, and the share of its limit that the fullest region uses.</summary>
+internal readonly record struct Filling(int Count, float Share)
+{
+    public Filling With(int count, int limit) => new(Count + count, Math.Max(Share, (float)count / limit));
+}
