@@ -7,6 +7,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Gateway.Friends;
 using PlanetarySurvival.Gateway.Teleports;
+using PlanetarySurvival.Ops.Tests.Messages;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
@@ -30,6 +31,8 @@ public sealed class CockroachModerationTests
         await DirectAsync(database);
         await MailAsync(world);
         await RemoveAsync(world);
+        await ParcelTableTests.ClaimAndForgetAsync(world);
+        await StuckCommandTests.CancelAsync(world);
         await ReportAsync(world);
         await AssertPollsUseIndexesAsync(database);
 

@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World;
@@ -19,6 +20,7 @@ public sealed class WakingTests(ITestOutputHelper output)
 
     private static readonly GameDefinition Game = new(new InlineGame(game =>
     {
+        game.Players.With<Rings>();
         game.Static(1, "bell", BodyShape.Sphere(1)).With<Rings>();
         game.OnMessage<Ring, Rings>((_, _, ref rings) => rings.Count++);
     }));
@@ -33,6 +35,8 @@ public sealed class WakingTests(ITestOutputHelper output)
     private readonly List<EntityRecord> _bells = [];
     private Scenario _mesh = null!;
     private ulong _lastId;
+
+    private long Expiry => _mesh.Time.ToUnixTimeMilliseconds() + Message.PostedMilliseconds;
 
     [Fact]
     public void A_login_takes_as_long_as_usual_while_messages_and_timers_want_2000_regions_and_all_of_them_get_their_turn()
@@ -54,6 +58,28 @@ public sealed class WakingTests(ITestOutputHelper output)
         Assert.InRange(longest, 0u, usual + Second / 2);
         Assert.InRange(most, 0, 3 * 64);
         AwaitAllRung(seconds: 300);
+    }
+
+    [Fact]
+    public void Prizes_for_2000_offline_players_activate_no_region_and_delay_no_login()
+    {
+        Start(regionsMax: 512);
+        _mesh.Run(2 * Second);
+        var usual = Enumerable.Range(1, 3).Max(LogIn);
+        for (var id = 4ul; id < 2004; id++)
+        {
+            var to = EntityAddress.Of(new PlayerId(id), Places[id]);
+            Store((new Message(new BodyId(id), MessagePurpose.Posted, 1, to, default, Expiry) with { Place = Places[0] }).Row());
+        }
+
+        _mesh.RunUntil(() => _mesh.RegionAt(Places[0]) is not null);
+        var longest = Enumerable.Range(4, 6).Max(LogIn);
+        _mesh.Run(5 * Second);
+
+        output.WriteLine($"Logins took {usual} ticks before and {longest} meanwhile, with {_mesh.Mesh.Map.Regions.Count} regions.");
+        Assert.InRange(longest, 0u, usual + Second / 10);
+        Assert.InRange(Places[4..2004].Count(place => _mesh.RegionAt(place) is not null), 0, 4);
+        Assert.Equal(2000 - 6, _mesh.Database.Parcels.Waiting.Count());
     }
 
     [Fact]
@@ -130,10 +156,8 @@ public sealed class WakingTests(ITestOutputHelper output)
     private void Store(EntityRecord bell, WorldPosition? from)
     {
         var to = EntityAddress.Of(bell.Body.Id, bell.Body.Place);
-        var letter = from is null
-            ? new Letter(LetterKind.Timer, 1, to, to, 1)
-            : new Letter(LetterKind.Posted, 1, to, default, _mesh.Time.ToUnixTimeMilliseconds() + Letter.PostedMilliseconds);
-        Store(letter.Seal(new BodyId(++_lastId), [], from ?? bell.Body.Place));
+        var post = new Message(new BodyId(++_lastId), MessagePurpose.Posted, 1, to, default, Expiry);
+        Store(from is { } place ? (post with { Place = place }).Row() : Stored.Timer((int)_lastId, 1, to, to.Place, dueAt: 1));
     }
 
     private void Store(EntityRecord entity)
