@@ -16,13 +16,16 @@ internal static class BacklogGauges
             .Distinct().ToDictionary(layout => (int)layout!.Number, layout => layout!.Name);
         names[0] = Mesh;
         meter.CreateObservableGauge(
-            "game_backlog", () => ByKind(filling => filling.Count), description: "Timers, pending messages and named entities in this server's regions.");
+            "game_backlog", () => ByKind(filling => filling.Count),
+            description: "Timers, pending messages and named entities in this server's regions.");
         meter.CreateObservableGauge(
-            "game_backlog_share", () => ByKind(filling => filling.Share), description: "The share of its limit that the fullest region uses.");
+            "game_backlog_share", () => ByKind(filling => filling.Share),
+            description: "The share of its limit that the fullest region uses.");
         meter.CreateObservableGauge(
             "game_late_seconds",
-            () => backlog.LateSeconds.Index().Where(late => late.Item > 0 || late.Index == 0)
-                .Select(late => new Measurement<double>(late.Item, [new("message", names.GetValueOrDefault(late.Index) ?? $"#{late.Index}")])),
+            () => from late in backlog.LateSeconds.Index()
+                  where late.Item > 0 || late.Index == 0
+                  select new Measurement<double>(late.Item, [new("message", names.GetValueOrDefault(late.Index) ?? $"#{late.Index}")]),
             description: "How late the oldest timer or message is that cannot take effect.");
 
         Measurement<double>[] ByKind(Func<Filling, double> value) =>

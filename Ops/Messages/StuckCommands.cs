@@ -36,7 +36,7 @@ internal static class StuckCommands
     [
         new Command("stuck", "Lists the game's timers, messages and orders that are late.") { Name, Late, Showing.Json, Database.Option }
             .Running(errors, (parsed, cancellation) => ListAsync(parsed, output, cancellation)),
-        new Command("cancel", "Ends late timers, messages and orders as undelivered, and returns their items. Without --yes it only lists them.")
+        new Command("cancel", "Ends what is late as undelivered, and returns its items. Without --yes it only lists it.")
         {
             Name, Id, Late, Yes, Waiting.Option, Database.Option,
         }.Running(errors, (parsed, cancellation) => CancelAsync(parsed, output, cancellation)),
@@ -71,7 +71,7 @@ internal static class StuckCommands
 
         output.Show(Table(Groups(stuck, world)));
         if (!parsed.GetValue(Yes))
-            throw new CommandException(ExitCode.Usage, $"Nothing was cancelled. Pass --yes to cancel these {stuck.Count}; that cannot be undone.");
+            throw new CommandException(ExitCode.Usage, $"Nothing was cancelled. Pass --yes to cancel these {stuck.Count} for good.");
 
         await Database.Of(parsed).NoteAsync("cancel stuck messages", $"{stuck.Count} of {NameOf(stuck[0].Message, world)}", cancellation);
 
@@ -126,7 +126,8 @@ internal static class StuckCommands
            let oldest = same.First()
            let items = same.Where(work => work.Message.Units > 0).GroupBy(work => work.Message.Item, work => (long)work.Message.Units)
            select new StuckGroup(
-               same.Key.Name, same.Key.Phase, same.Count(), items.ToDictionary(item => world.ContentName(item.Key.Number), item => item.Sum()),
+               same.Key.Name, same.Key.Phase, same.Count(),
+               items.ToDictionary(item => world.ContentName(item.Key.Number), item => item.Sum()),
                (long)oldest.Late.TotalSeconds, $"{oldest.Id:x16}", $"{oldest.Message.To.Id.Value:x16}", oldest.Cell.Around(0).ToString()),
     ];
 
@@ -148,4 +149,5 @@ internal static class StuckCommands
 
 /// <summary>What is late of one message in one phase. The last four fields describe the oldest.</summary>
 internal sealed record StuckGroup(
-    string Message, string Phase, int Count, Dictionary<string, long> Items, long LateSeconds, string OldestId, string Recipient, string Region);
+    string Message, string Phase, int Count, Dictionary<string, long> Items, long LateSeconds, string OldestId,
+    string Recipient, string Region);

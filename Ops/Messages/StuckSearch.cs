@@ -7,7 +7,9 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Messages;
 
-/// <summary>Finds the stored timers and messages that were late at one moment. A parcel for an absent recipient is late once it expires.</summary>
+/// <summary>
+/// Finds the stored timers and messages that were late at one moment. A parcel for an absent recipient is late once it expires.
+/// </summary>
 /// <param name="WorldTime">That moment, in milliseconds.</param>
 /// <param name="RunningTime">The running time then.</param>
 /// <param name="Late">By at least so much.</param>

@@ -20,7 +20,7 @@ public abstract partial class GameContext
     /// </summary>
     public abstract ActionRefusal Outcome { get; }
 
-    /// <summary>Like <see cref="Dig(WorldPosition, double, PlayerId)"/>. <see cref="Self"/> then gets the reply with its <see cref="Outcome"/>.</summary>
+    /// <summary>Like <see cref="Dig(WorldPosition, double, PlayerId)"/>, with a reply that has an <see cref="Outcome"/>.</summary>
     public void Dig<TMessage>(WorldPosition place, double radiusMetres, PlayerId by, TMessage reply)
         where TMessage : unmanaged => Edit(place, radiusMetres, null, by, ReplyOf(reply, stackalloc byte[Layout.MessageBytesMax]));
 

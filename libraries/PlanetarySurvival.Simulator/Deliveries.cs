@@ -32,7 +32,7 @@ internal sealed class Deliveries(WholeMesh mesh)
             mesh.Observer.Lost($"G2: message {message.Number} ({message.Purpose}) ends, although {message.To.Id} has not refused it");
     }
 
-    /// <summary>Names those of the messages that are pending now which have still reached neither a handler nor their end.</summary>
+    /// <summary>Names those of the messages that are under way now which have still not reached a handler.</summary>
     public Func<IEnumerable<string>> Watch()
     {
         var ids = UnderWay().Select(message => message.Id).ToHashSet();
@@ -40,8 +40,12 @@ internal sealed class Deliveries(WholeMesh mesh)
             .Select(message => $"message {message.Number} ({message.Purpose}, {message.Phase}) to {message.To.Id}");
     }
 
-    private IEnumerable<Message> UnderWay() => mesh.Owned.SelectMany(region => region?.Bodiless.Messages.All.ToArray() ?? [])
-        .Select(pending => pending.Message).Where(message => message.Phase != MessagePhase.Waiting);
+    private IEnumerable<Message> UnderWay() =>
+        from region in mesh.Owned
+        from pending in region?.Bodiless.Messages.All.ToArray() ?? []
+        let message = pending.Message
+        where message is { Travels: true, Phase: not MessagePhase.Waiting } && !(message.IsReturning && region!.Id.Contains(message.Home))
+        select message;
 
     // One near the end of the range may have just come back into it, and a rigid one out of a hand.
     private bool IsThere(Message message) => message.To.Id.IsPlayer || message.To.NamedType > 0 || mesh.Owned.Any(region =>

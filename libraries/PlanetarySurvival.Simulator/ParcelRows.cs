@@ -42,11 +42,13 @@ internal sealed class ParcelRows
     /// <summary>Makes a list of all regions' records hold each parcel once: its region may have it, the table, or both.</summary>
     public void AddTo(List<EntityRecord> entities)
     {
-        var records = entities.Where(entity => !entity.HasBody).Select(entity => BodilessFormat.Read(entity)).OfType<ParcelRecord>().ToArray();
+        var records = entities.Where(entity => !entity.HasBody).Select(entity => BodilessFormat.Read(entity))
+            .OfType<ParcelRecord>().ToArray();
         var collected = records.OfType<Receipt>().Select(receipt => receipt.Id).ToHashSet();
         var ids = records.Select(record => record.Id).ToHashSet();
         entities.RemoveAll(entity => ids.Contains(entity.Body.Id));
-        entities.AddRange(records.Where(record => !All.ContainsKey(record.Id.Value)).Concat(Waiting.Select(row => StoredRows.ParcelOf(row.Save)!))
+        entities.AddRange(records.Where(record => !All.ContainsKey(record.Id.Value))
+            .Concat(Waiting.Select(row => StoredRows.ParcelOf(row.Save)!))
             .Where(parcel => !collected.Contains(parcel.Id)).Select(parcel => parcel.ToEntity()));
     }
 

@@ -13,7 +13,8 @@ namespace PlanetarySurvival.Simulation.Messaging;
 /// <param name="To">The recipient, and the place around which it is looked for.</param>
 /// <param name="From">The sender.</param>
 /// <param name="ExpiresAt">The running time at which it becomes undelivered, in milliseconds since 1970.</param>
-internal readonly record struct Message(BodyId Id, MessagePurpose Purpose, byte Number, EntityAddress To, EntityAddress From, long ExpiresAt)
+internal readonly record struct Message(
+    BodyId Id, MessagePurpose Purpose, byte Number, EntityAddress To, EntityAddress From, long ExpiresAt)
 {
     public const long NearMilliseconds = 10_000;
     public const long PostedMilliseconds = 30 * 24 * 3_600_000L;
@@ -36,6 +37,9 @@ internal readonly record struct Message(BodyId Id, MessagePurpose Purpose, byte 
     public bool IsOfGame => Purpose is MessagePurpose.Near or MessagePurpose.Posted or MessagePurpose.FromTimer or MessagePurpose.Reply;
 
     public bool IsReturning => Phase == MessagePhase.Returning;
+
+    /// <summary>Whether it heads for its <see cref="Destination"/>.</summary>
+    public bool IsUnderWay => Phase is MessagePhase.Travelling or MessagePhase.Returning;
 
     public bool IsForTerrain => Purpose is MessagePurpose.Dig or MessagePurpose.Fill;
 
@@ -83,8 +87,7 @@ internal readonly struct MessageHeader(in Message message)
     public uint Units { get; } = message.Units;
 
     /// <summary>Of the order that a reply is for.</summary>
-    public ActionRefusal Outcome { get; } =
-        message is { Purpose: MessagePurpose.Reply, Payload: var payload } && payload.Bytes is [var first, ..] ? (ActionRefusal)first : default;
+    public ActionRefusal Outcome { get; } = message.Purpose == MessagePurpose.Reply ? (ActionRefusal)message.Payload.Bytes[0] : default;
 }
 
 /// <summary>The values are stored.</summary>

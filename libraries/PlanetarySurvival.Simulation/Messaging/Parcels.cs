@@ -19,7 +19,9 @@ internal abstract class ParcelRecord(BodyId id, WorldPosition place) : BodilessR
     public uint? SavedTick { get; set; }
 }
 
-/// <summary>A message or timer that waits in the database, where it takes no region's room. Its own region can no longer deliver it.</summary>
+/// <summary>
+/// A message or timer that waits in the database, where it takes no region's room. Its own region can no longer deliver it.
+/// </summary>
 /// <param name="inner">A <see cref="PendingMessage"/> or a <see cref="GameTimer"/>.</param>
 /// <param name="cause">What it waits for.</param>
 /// <param name="dueAt">The running time, in milliseconds, from which the region at <see cref="Home"/> collects it.</param>
@@ -38,8 +40,9 @@ internal sealed class Parcel(BodilessRecord inner, ParcelCause cause, long dueAt
     /// <summary>Whose region may collect it before it is due; none for nobody's.</summary>
     public EntityId Recipient => Cause == ParcelCause.Absence ? Message.To.Id : default;
 
+    /// <summary>Where it is collected when it is due. A game may have made up an address that no region can have.</summary>
     public WorldPosition Home => Cause == ParcelCause.Absence ? Message.Home
-        : Message.Phase is MessagePhase.Travelling or MessagePhase.Returning ? Message.Destination
+        : Message.IsUnderWay && !RegionId.At(Message.Destination).IsNone ? Message.Destination
         : Place;
 
     /// <summary>The smallest region at its home.</summary>

@@ -26,6 +26,18 @@ internal sealed class PendingMessages : RecordList<PendingMessage>
 
     public int From(EntityId sender) => _bySender.GetValueOrDefault(sender);
 
+    /// <summary>The teleport of an entity that is still waiting, if any.</summary>
+    public PendingMessage? TeleportOf(EntityId entity)
+    {
+        foreach (var pending in From(entity) > 0 ? All : [])
+        {
+            if (pending.Message.Purpose == MessagePurpose.Move && pending.Message.From.Id == entity)
+                return pending;
+        }
+
+        return null;
+    }
+
     /// <summary>Counts the messages that are on their way out of this region: a sender's, and all that go to one other region.</summary>
     public (int FromSender, int ToTarget, int FromSenderToTarget) CountOutgoing(RegionId own, EntityId sender, RegionId target)
     {
@@ -44,7 +56,7 @@ internal sealed class PendingMessages : RecordList<PendingMessage>
     protected override void Index(PendingMessage record, int change)
     {
         Tally(_bySender, record.Message.From.Id, change);
-        if (record.Message is { Travels: true, Phase: MessagePhase.Travelling or MessagePhase.Returning })
+        if (record.Message is { Travels: true, IsUnderWay: true })
             Tally(_travelling, (record.Message.From.Id, record.Message.Destination), change);
     }
 }

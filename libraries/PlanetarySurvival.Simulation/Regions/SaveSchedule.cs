@@ -232,11 +232,13 @@ internal sealed class SaveSchedule(ServerWorld world)
 
     /// <summary>A parcel's recipient may be waiting for it in another region.</summary>
     private bool HasUnsavedParcels(OwnedRegion region) =>
-        region.Bodiless.DepositedNumber > region.Durability.DatabaseNumber && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveAlone;
+        region.Bodiless.DepositedNumber > region.Durability.DatabaseNumber &&
+        world.Tick - region.Durability.CheckpointTick >= TicksPerSaveAlone;
 
     private bool IsDue(OwnedRegion region) =>
         region.Unsaved.Chunks.Count >= UnsavedChunksMax || region.Durability.AreJournalsUnsaved ||
-        (IsPlayerCheckpointAllowed(region) && (region.Durability.IsSaveRequested || HasLeavingPlayer(region) || HasUnsavedParcels(region))) ||
+        (IsPlayerCheckpointAllowed(region) &&
+            (region.Durability.IsSaveRequested || HasLeavingPlayer(region) || HasUnsavedParcels(region))) ||
         ((HasUrgentChanges(region) || region.Dependencies.IsAwaited) && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveOfGround) ||
         (region.Durability.IsDurableWithoutDatabase ? world.Tick - region.Durability.CheckpointTick >= TicksPerSave
             : region.Durability.DatabaseNumber < region.Log.Number && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveAlone);

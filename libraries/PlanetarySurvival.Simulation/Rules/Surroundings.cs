@@ -113,7 +113,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         _found = newest.Components;
         found = new Found(Of(newest), holder, world.Game is { } game ? newest.TypeIn(game) : null, _found.Bytes)
         {
-            Item = newest.Motion == EntityMotion.None ? newest.Item : null,
+            Item = !holder.IsNone && newest.Motion == EntityMotion.None ? newest.Item : null,
             IsAsleep = newest.IsOutsidePhysics && world.Region(holder)?.Entities.Game is { } all && all.Find(id)?.Row >= all.AwakeCount,
         };
         return !holder.IsNone;

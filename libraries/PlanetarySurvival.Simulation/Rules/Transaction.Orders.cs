@@ -66,12 +66,8 @@ internal sealed partial class Transaction
     // An entity's newest teleport replaces those that still wait.
     private void DropTeleportsOf(EntityId entity)
     {
-        var pending = _region.Bodiless.Messages;
-        for (var row = pending.Count - 1; row >= 0 && pending.From(entity) > 0; row--)
+        while (_region.Bodiless.Messages.TeleportOf(entity) is { } older)
         {
-            if (pending.All[row].Message is not { Purpose: MessagePurpose.Move } older || older.From.Id != entity)
-                continue;
-
             _region.Bodiless.Remove(older.Id);
             Committed?.Invoke(_region, new GameEffects { Undelivered = 1 });
         }

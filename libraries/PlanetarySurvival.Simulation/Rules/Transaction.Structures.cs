@@ -53,7 +53,8 @@ internal sealed partial class Transaction
         return isAllowed == true;
     }
 
-    public override void Damage(Entity structure, uint points, PlayerId by) => Order(StructureChange.Damage, structure, points, by, default);
+    public override void Damage(Entity structure, uint points, PlayerId by) =>
+        Order(StructureChange.Damage, structure, points, by, default);
 
     public override void Mend(Entity structure, uint points, PlayerId by) => Order(StructureChange.Mend, structure, points, by, default);
 

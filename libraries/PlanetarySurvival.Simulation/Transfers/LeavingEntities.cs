@@ -42,6 +42,13 @@ internal sealed class LeavingEntities(ServerWorld world)
                 _leaving.Add((body.Id, there.Region));
         }
 
+        // Its teleport would stay behind.
+        for (var i = _leaving.Count - 1; i >= 0; i--)
+        {
+            if (region.Bodiless.Messages.TeleportOf(_leaving[i].Entity) is not null)
+                _leaving.RemoveAt(i);
+        }
+
         return _leaving;
     }
 

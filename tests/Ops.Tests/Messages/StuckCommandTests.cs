@@ -26,7 +26,9 @@ public sealed class StuckCommandTests(BackedUpWorld worlds) : IClassFixture<Back
 
         var run = await world.OpsAsync("stuck");
 
-        Assert.Matches(@"(?s)Hammer\W+timer\W+1\W+5 stone\W+02:00:00\W+000000000000001f\W+00000000000000a7.*Hammer\W+waiting\W+2\W+10 stone", run.Output);
+        Assert.Matches(
+            @"(?s)Hammer\W+timer\W+1\W+5 stone\W+02:00:00\W+000000000000001f\W+00000000000000a7.*Hammer\W+waiting\W+2\W+10 stone",
+            run.Output);
         Assert.Equal("[]\n", (await world.OpsAsync("stuck", "--late", "3h", "--json")).Output);
     }
 

@@ -98,7 +98,8 @@ public sealed class PilingUpTests
             game.OnMessage<Payment, Health>((c, payment, ref _) => c.Give("brick", payment.Bricks));
         }));
         var (to, from) = (EntityAddress.Of(new PlayerId(99), Wilds), EntityAddress.Of(new PlayerId(1), Wilds));
-        var lost = new Message(default, MessagePurpose.Near, 1, to, from, GameRig.Start.ToUnixTimeMilliseconds() + 2000) { Payload = new([1]) };
+        var expiresAt = GameRig.Start.ToUnixTimeMilliseconds() + 2000;
+        var lost = new Message(default, MessagePurpose.Near, 1, to, from, expiresAt) { Payload = new([1]) };
         var rig = new GameRig(game, Enumerable.Range(1, 1024).Select(i => (lost with { Id = new BodyId((ulong)i) }).Row()));
         var player = rig.Join(Wilds);
 

@@ -11,7 +11,9 @@ internal static class Stored
 {
     public static EntityRecord Row(this Message message) => new PendingMessage(message).ToEntity();
 
-    public static EntityRecord Timer(int id, byte number, EntityAddress to, WorldPosition place, long dueAt, byte[]? payload = null) =>
-        new GameTimer(new Message(new BodyId((ulong)id), MessagePurpose.FromTimer, number, to, to, 0) { Place = place, Payload = new(payload) }, dueAt)
-            .ToEntity();
+    public static EntityRecord Timer(int id, byte number, EntityAddress to, WorldPosition place, long dueAt, byte[]? payload = null)
+    {
+        var message = new Message(new BodyId((ulong)id), MessagePurpose.FromTimer, number, to, to, 0);
+        return new GameTimer(message with { Place = place, Payload = new(payload) }, dueAt).ToEntity();
+    }
 }

@@ -28,8 +28,8 @@ public sealed class WaitingTests
         rig.Join(Meadow).Perform(new Act());
         var map = rig.Owner.World.Map;
         _isBroken = !isOff;
-        if (isOff)
-            rig.Owner.MapChanged(map.With(LeaderAdvice.None with { Isolations = [new(default, default, "OnMessage<Ring, Rings>", "off", false)] }));
+        var off = new Isolation(default, default, "OnMessage<Ring, Rings>", "off", false);
+        rig.Owner.MapChanged(map.With(LeaderAdvice.None with { Isolations = isOff ? [off] : [] }));
 
         rig.Run(100 * Second);
         Assert.Equal(1, Rung(rig));
@@ -94,6 +94,22 @@ public sealed class WaitingTests
         rig.Run(Second + 5);
 
         Assert.Equal(1, Rung(rig));
+    }
+
+    [Fact]
+    public void An_entity_whose_teleport_waits_stays_in_its_region_and_only_its_newest_teleport_counts()
+    {
+        var game = Define(c => c.Post(Bell, new Go(GameRig.Beside(5000, 10))));
+        var rig = new GameRig(game, [GameRig.Entity(game, "bell", 7, Bell.Place)]);
+        var player = rig.Join(Meadow);
+        player.Perform(new Act());
+        player.Perform(new Act());
+        var entities = player.State.Region.Entities;
+
+        entities.Change(entities.Game[0].Record.At(GameRig.Beside(-20, 10)));
+        rig.Run(20 * Second);
+
+        Assert.Equal((1, MessagePurpose.Move), (entities.Game.Count, Assert.Single(rig.Messages).Purpose));
     }
 
     [Fact]

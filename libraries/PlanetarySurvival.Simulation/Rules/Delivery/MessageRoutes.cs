@@ -7,7 +7,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>
-/// Decides where a pending message goes next: to the region of its address or its recipient, or into the database as a <see cref="Parcel"/>.
+/// Decides where a pending message goes next: to the region of its address or recipient, or into the database as a <see cref="Parcel"/>.
 /// </summary>
 internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings)
 {
@@ -26,10 +26,13 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
     {
         var (pending, place) = (region.Bodiless.Messages, message.To.Place);
         return pending.RoomForArrivals > 0 &&
-            (!pending.IsCrowded || region.Id.Contains(place) || pending.CountOutgoing(region.Id, default, RegionAt(place)).ToTarget < pending.Room);
+            (!pending.IsCrowded || region.Id.Contains(place) ||
+                pending.CountOutgoing(region.Id, default, RegionAt(place)).ToTarget < pending.Room);
     }
 
-    /// <summary>Takes over a message whose address or recipient is in the region, unless that would leave little room for the region's own.</summary>
+    /// <summary>
+    /// Takes over a message whose address or recipient is in the region, unless that would leave little room for the region's own.
+    /// </summary>
     public bool TryTakeOver(OwnedRegion region, in Message message, DeliveryResult delivery)
     {
         if (!message.Travels || (delivery == DeliveryResult.NotHere && !region.Id.Contains(message.Destination)) ||
@@ -63,19 +66,25 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
 
     private RegionId RegionAt(WorldPosition place) => world.Map.RegionAt(place)?.Region ?? RegionId.At(place);
 
-    // What waits takes no room from play (rule G11). A message on its way out stays as long as there is room, so that its sender waits too.
+    // What waits takes no room from play (rule G11).
     private bool TryPause(OwnedRegion region, PendingMessage pending, DeliveryResult delivery, uint age)
     {
         ref readonly var message = ref pending.Message;
-        var isLeaving = delivery == DeliveryResult.NotHere && message is { Phase: MessagePhase.Travelling, Purpose: not MessagePurpose.Returned };
-        var isLong = age >= (message.Phase == MessagePhase.Searching && delivery == DeliveryResult.NotHere ? 2 * SearchesMax : 1) * Second;
-        var others = region.Bodiless.Messages;
-        if (!isLong || !others.IsCrowded || (isLeaving && others.RoomForArrivals > 0) || delivery == DeliveryResult.Refused ||
-            !(message.Travels || message.IsReturning) || (delivery == DeliveryResult.NotHere && message is { IsReturning: false, To.Id.IsPlayer: true }))
-            return false;
+        var (others, now) = (region.Bodiless.Messages, world.RunningMilliseconds);
+        var waits = (delivery, message) switch
+        {
+            (_, { IsReturning: true }) => true,
 
-        var now = world.RunningMilliseconds;
-        return TryDeposit(region, message, ParcelCause.Pause, now + Math.Clamp((now - message.SentAt) / 8, 1000, 60_000));
+            // These end soon by themselves, or become parcels for their players.
+            (DeliveryResult.Refused, _) or (_, { Travels: false }) or (DeliveryResult.NotHere, { To.Id.IsPlayer: true }) => false,
+            (DeliveryResult.NotHere, { Phase: MessagePhase.Searching }) => age >= 2 * SearchesMax * Second,
+
+            // One on its way out stays as long as there is room, so that its sender waits too.
+            (DeliveryResult.NotHere, { Purpose: not MessagePurpose.Returned }) => others.RoomForArrivals <= 0,
+            _ => true,
+        };
+        return waits && age >= Second && others.IsCrowded &&
+            TryDeposit(region, message, ParcelCause.Pause, now + Math.Clamp((now - message.SentAt) / 8, 1000, 60_000));
     }
 
     private static bool TryDeposit(OwnedRegion region, in Message message, ParcelCause cause, long dueAt)

@@ -59,7 +59,8 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         for (var chain = 0; Transaction!.Outbox.TryPeek(out var next); chain++)
         {
             // It stays in the queue meanwhile, which keeps its room in the region.
-            var isDone = chain < chainMax && !ExpiresEarly(next.Message) && Recipients.Deliver(next.Region, next.Message) == DeliveryResult.Done;
+            var isDone = chain < chainMax && !ExpiresEarly(next.Message) &&
+                Recipients.Deliver(next.Region, next.Message) == DeliveryResult.Done;
             Transaction.Outbox.Dequeue();
             if (!isDone)
                 next.Region.Bodiless.Put(next.Message);

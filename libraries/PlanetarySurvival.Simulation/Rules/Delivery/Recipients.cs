@@ -87,7 +87,9 @@ internal sealed class Recipients(ServerWorld world, Transaction transaction, Pla
     private DeliveryResult End(OwnedRegion region, in Message message)
     {
         if (!message.IsOfGame && message.Purpose != MessagePurpose.Returned)
-            return transaction.HasRoomToAnswer(region) ? transaction.Answer(region, message, ActionRefusal.Impossible) : DeliveryResult.Delayed;
+            return transaction.HasRoomToAnswer(region)
+                ? transaction.Answer(region, message, ActionRefusal.Impossible)
+                : DeliveryResult.Delayed;
 
         var handler = world.Game!.UndeliveredOf(message.Number);
         var isHome = !message.Travels || region.Id.Contains(message.Home);

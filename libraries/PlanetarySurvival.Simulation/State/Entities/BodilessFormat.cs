@@ -7,7 +7,7 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>Maps each <see cref="BodilessRecord"/> to an <see cref="EntityRecord"/>, as which it is logged, transferred and saved.</summary>
+/// <summary>Maps each <see cref="BodilessRecord"/> to an <see cref="EntityRecord"/> for the log, transfers and checkpoints.</summary>
 /// <remarks><code>
 /// In the place of the entity's components:
 /// size  field
@@ -105,12 +105,15 @@ internal static class BodilessFormat
                 return new VisitedCells(fields.Id, fields.Place, bits.Bytes.ToArray());
             case ReceiptCode:
                 return new Receipt(fields.Id, fields.Place);
+            case MessagePurpose.Reply when fields.Payload.Length == 0:
             case var kind when !Enum.IsDefined(kind):
                 return null;
         }
 
         // Release 1.3 stored no phase, and took the recipient from a message that was returning.
-        var phase = fields is { Purpose: MessagePurpose.Posted, To.Id.IsNone: true } ? MessagePhase.Returning : (MessagePhase)(flags >> PhaseShift & 3);
+        var phase = fields is { Purpose: MessagePurpose.Posted, To.Id.IsNone: true }
+            ? MessagePhase.Returning
+            : (MessagePhase)(flags >> PhaseShift & 3);
         var message = (flags & WasTimerFlag) == 0 ? fields : fields with { Purpose = MessagePurpose.FromTimer };
         return new PendingMessage(phase == MessagePhase.Travelling ? message : message.In(phase));
     }
@@ -118,8 +121,10 @@ internal static class BodilessFormat
     private static EntityRecord Write(BodilessRecord record, int flags) => record switch
     {
         PendingMessage pending => Write(pending.Message, flags | (int)pending.Message.Phase << PhaseShift),
-        GameTimer timer => Write(timer.Message with { Purpose = TimerCode, ExpiresAt = timer.DueAt }, flags | (timer.IsDetached ? DetachedFlag : 0)),
-        VisitedCells visits => Write(new Message { Id = record.Id, Purpose = VisitsCode, Place = record.Place, Payload = new(visits.Bits) }, flags),
+        GameTimer timer =>
+            Write(timer.Message with { Purpose = TimerCode, ExpiresAt = timer.DueAt }, flags | (timer.IsDetached ? DetachedFlag : 0)),
+        VisitedCells visits =>
+            Write(new Message { Id = record.Id, Purpose = VisitsCode, Place = record.Place, Payload = new(visits.Bits) }, flags),
         Receipt => Write(new Message { Id = record.Id, Purpose = ReceiptCode, Place = record.Place }, flags),
         _ => throw new ArgumentException($"A {record.GetType().Name} has no stored form of its own.", nameof(record)),
     };

@@ -137,7 +137,8 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     public static EntityRecord Bodiless(BodyId id, WorldPosition place)
     {
         var metres = DoubleVector.From(place);
-        return new(FreeBody(id, default, 0, metres.X, metres.Y, metres.Z) with { IsAsleep = true }, default, 1) { Kind = RecordKind.Bodiless };
+        var body = FreeBody(id, default, 0, metres.X, metres.Y, metres.Z) with { IsAsleep = true };
+        return new(body, default, 1) { Kind = RecordKind.Bodiless };
     }
 
     /// <summary>The kind of a static, rigid or walking entity.</summary>

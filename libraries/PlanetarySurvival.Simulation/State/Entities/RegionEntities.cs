@@ -9,7 +9,8 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// A region's item drops, structures, game entities and bodiless records. Adding, changing and removing one also writes its log entry and marks it as unsaved.
+/// A region's item drops, structures, game entities and bodiless records. Adding, changing and removing one also writes its log entry
+/// and marks it as unsaved.
 /// </summary>
 internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedParts unsaved)
 {
