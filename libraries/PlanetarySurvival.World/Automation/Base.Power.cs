@@ -3,9 +3,9 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.World.Automation;
 
 /// <content>
-/// Power distribution. If generators and batteries together cannot supply every machine that has work, machines run in service order as far as the generators'
-/// output allows, and batteries are not charged. The state then changes only when a machine starts or stops needing power. Charging batteries from the
-/// remainder would power the grid for one tick and drain them again, repeatedly, making every tick an event.
+/// Power distribution. If generators and batteries together cannot supply every machine that has work, machines run as far as the
+/// generators' output allows, and batteries are not charged. The machine that is served first changes with each cycle of a generator.
+/// Charging batteries from the remainder would power the grid for one tick and drain them again, repeatedly, making every tick an event.
 /// </content>
 public sealed partial class Base
 {
@@ -49,8 +49,10 @@ public sealed partial class Base
         var balance = made - needed;
         var isEnough = balance + energy >= 0;
         var left = isEnough ? needed : made;
-        foreach (var row in grid.Users)
+        var first = isEnough ? 0 : FirstUser(grid);
+        for (var i = 0; i < grid.Users.Length; i++)
         {
+            var row = grid.Users[(first + i) % grid.Users.Length];
             SetWorking(row, _isReady[row] && Power(row) <= left);
             left -= IsWorking(row) ? Power(row) : 0;
         }
@@ -63,6 +65,30 @@ public sealed partial class Base
             > 0 => _tick + (room + balance - 1) / balance,
             < 0 => _tick + energy / -balance,
         };
+    }
+
+    /// <summary>The index of the user whose turn it is, among those that have work. The first working generator counts the turns.</summary>
+    private int FirstUser(PowerGrid grid)
+    {
+        var ready = 0;
+        foreach (var row in grid.Users)
+            ready += _isReady[row] ? 1 : 0;
+
+        var turn = 0;
+        for (var i = grid.Generators.Length - 1; i >= 0; i--)
+            turn = IsWorking(grid.Generators[i]) ? _turns[grid.Generators[i]] % ready : turn;
+
+        var first = 0;
+        while (!_isReady[grid.Users[first]] || turn-- > 0)
+            first++;
+        return first;
+    }
+
+    private void SetPowerTurn(int generator, ushort turn)
+    {
+        if (_turns[generator] != turn && _machines[generator].Grid is { } grid)
+            _grids[grid].IsStale = true;
+        _turns[generator] = turn;
     }
 
     /// <summary>The first battery is filled first, and emptied first.</summary>

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.World.Automation;
 /// <summary>
 /// A discrete-event simulation of a base (a network of machines). Between events (a cycle ends, a battery becomes full or empty) no machine changes what it
 /// does, so time advances from event to event. A base that was unattended for hours catches up to exactly the state that simulating every tick would give. The
-/// outcome depends only on the machines' states, and machines that compete for a resource are served in list order.
+/// outcome depends only on the machines' states, and machines that compete for goods, room or power take turns.
 /// </summary>
 public sealed partial class Base
 {
@@ -28,6 +28,9 @@ public sealed partial class Base
     private readonly uint[] _progress;
     private readonly bool[] _isReady;
 
+    // Of conveyors and generators; see MachineState.Recipe.
+    private readonly ushort[] _turns;
+
     // When the present cycle ends; never if the machine stands still. Each event looks through all of them, so they lie side by side.
     private readonly long[] _dueTicks;
     private readonly int[] _ended;
@@ -43,6 +46,8 @@ public sealed partial class Base
         _goods = [.. _machines.Select(machine => new MachineGoods(content, machine))];
         _conveyors = [.. _machines.Select((_, i) => RowsOf((machine, kind) => kind.Work == MachineWork.Carry && (machine.From == i || machine.To == i)))];
         _progress = [.. _machines.Select(machine => Math.Min(machine.State.Progress, ProgressMax(machine.Kind.Machine)))];
+        _turns = [.. _machines.Select(machine => machine.State.Recipe)];
+        _claims = new uint[_machines.Length];
         _isReady = new bool[_machines.Length];
         _dueTicks = new long[_machines.Length];
         _ended = new int[_machines.Length];
@@ -62,7 +67,8 @@ public sealed partial class Base
     public MaterialAmounts Burned => Sum(MachineWork.Burn);
 
     /// <summary>The state of the machine in a row.</summary>
-    public MachineState this[int row] => new(_goods[row].Recipe, _progress[row], default) { Items = _goods[row].Contents };
+    public MachineState this[int row] =>
+        new(HasTurn(row) ? _turns[row] : _goods[row].Recipe, _progress[row], default) { Items = _goods[row].Contents };
 
     /// <summary>Whether the machine in a row is running.</summary>
     public bool IsWorking(int row) => _dueTicks[row] != Never;
@@ -77,8 +83,7 @@ public sealed partial class Base
             var ended = JumpToNextEvent(end);
             foreach (var row in ended)
                 _dueTicks[row] = _tick + _machines[row].Kind.Machine!.Ticks;
-            foreach (var row in ended)
-                EndCycle(row);
+            EndCycles(ended);
             SharePower();
         }
 
@@ -144,12 +149,15 @@ public sealed partial class Base
             _grids[grid].IsStale = true;
         }
 
+        if (machine.Kind.Machine?.Work == MachineWork.Burn)
+            SetPowerTurn(row, state.Recipe);
+
         LookAround(row);
         SharePower();
     }
 
     /// <summary>Passes the time until something ends, and returns the machines whose cycle does.</summary>
-    private ReadOnlySpan<int> JumpToNextEvent(long end)
+    private Span<int> JumpToNextEvent(long end)
     {
         var (next, count) = (end, 0);
         foreach (var grid in _grids)
@@ -167,34 +175,28 @@ public sealed partial class Base
         return _ended.AsSpan(0, count);
     }
 
-    private void EndCycle(int row)
+    private void EndCycles(Span<int> rows)
     {
-        var machine = _machines[row];
-        if (machine.Kind.Machine!.Work == MachineWork.Carry)
+        var conveyors = 0;
+        foreach (var row in rows)
         {
-            Carry(machine, ref _carried[row]);
-            LookAround(machine.From);
-            LookAround(machine.To);
-            return;
+            var work = _machines[row].Kind.Machine!.Work;
+            if (work == MachineWork.Carry)
+            {
+                rows[conveyors++] = row;
+                continue;
+            }
+
+            if (work == MachineWork.Burn)
+                SetPowerTurn(row, (ushort)(_turns[row] + 1));
+            _goods[row].EndCycle();
+            LookAround(row);
         }
 
-        _goods[row].EndCycle();
-        LookAround(row);
+        EndConveyorCycles(rows[..conveyors]);
     }
 
-    /// <summary>Carries what is there now, even if it was more when the cycle began: another conveyor may have been faster.</summary>
-    private void Carry(Machine conveyor, ref Stock carried)
-    {
-        var (from, to, left) = (_goods[conveyor.From], _goods[conveyor.To], conveyor.Kind.Machine!.Holds);
-        foreach (var (item, held) in from.Contents)
-        {
-            var units = left > 0 && from.Offers(item) ? Math.Min(Math.Min(left, held), to.Room(item)) : 0;
-            from.Remove(item, units);
-            to.Add(item, units);
-            carried[item] += units;
-            left -= units;
-        }
-    }
+    private bool HasTurn(int row) => _machines[row].Kind.Machine?.Work is MachineWork.Carry or MachineWork.Burn;
 
     /// <summary>Something was put into a machine or taken out: it may have to begin or to stop, and so may the conveyors at it.</summary>
     private void LookAround(int row)

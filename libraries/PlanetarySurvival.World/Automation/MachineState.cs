@@ -8,7 +8,10 @@ namespace PlanetarySurvival.World.Automation;
 /// The mutable state of a machine: all that is saved while no player is near. A new machine has the default value. The game content may change between save and
 /// load: an unsupported recipe is replaced by the machine's first one, and progress is clamped to the last tick of the cycle.
 /// </summary>
-/// <param name="Recipe">The number of the current recipe; for a miner, the number of the material under it.</param>
+/// <param name="Recipe">
+/// The number of the current recipe; for a miner, the number of the material under it. For a conveyor or generator it is the turn, which
+/// decides what is served next where machines compete. Any turn is valid.
+/// </param>
 /// <param name="Progress">The ticks completed in the current cycle; for a battery, its stored energy.</param>
 /// <param name="Contents">The items in the machine.</param>
 /// <remarks><code>

@@ -76,7 +76,7 @@ public class BaseTests(ITestOutputHelper output)
 
     /// <summary>The battery is not charged by the 100 W that are left over: it would be an event each tick.</summary>
     [Fact]
-    public void With_too_little_power_the_first_machines_work_and_the_others_wait()
+    public void With_too_little_power_some_machines_work_for_a_turn_and_the_others_wait()
     {
         var ground = Units(Material.Iron, 1);
         var works = new Base(
@@ -134,13 +134,13 @@ public class BaseTests(ITestOutputHelper output)
         Machine("battery"),
     ];
 
-    private static Machine Machine(string name, Inventory contents = default, string? recipe = null)
+    internal static Machine Machine(string name, Inventory contents = default, string? recipe = null)
     {
         var number = Content.Recipes.SingleOrDefault(one => one.Name == recipe)?.Number ?? 0;
         return new Machine(Content.Structures.Single(kind => kind.Name == name), new MachineState((ushort)number, 0, contents), Grid: 0);
     }
 
-    private static Inventory Units(Material material, uint units)
+    internal static Inventory Units(Material material, uint units)
     {
         var inventory = new Inventory();
         inventory[(int)material] = units;
