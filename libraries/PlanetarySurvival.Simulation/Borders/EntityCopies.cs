@@ -64,9 +64,6 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
             SetInVicinity(copy, vicinity.Contains(copy.Place));
     }
 
-    /// <summary>Whether the present owner of a region has sent all that is near.</summary>
-    public bool IsListed(RegionView region) => _listings.GetValueOrDefault(region.Region)?.Epoch == region.Epoch;
-
     /// <summary>
     /// Whether this server has the region around a place, or a recent list of all that is near one of its own regions. After a failover,
     /// the list that it has may be for another border.

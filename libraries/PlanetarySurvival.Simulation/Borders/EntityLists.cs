@@ -1,6 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
@@ -18,8 +17,8 @@ namespace PlanetarySurvival.Simulation.Borders;
 ///     17     1  All       1: the receiver forgets the others of this region
 ///     18     n  Entities  see EntityFormat
 /// </code>Without All and entities, it is a renewal. A confirmation is kind 31 and the region.
-/// For a game that checks built-in actions, a cover follows when the border changes, and once a second: kind 32, Region, Epoch, 1 if the
-/// list is empty, and the receiver's regions (8 each).
+/// A cover follows when the border changes, and once a second: kind 32, Region, Epoch, 1 if the list is empty, and the receiver's
+/// regions (8 each).
 /// </remarks>
 internal sealed class EntityLists(ServerWorld world)
 {
@@ -105,8 +104,7 @@ internal sealed class EntityLists(ServerWorld world)
         else if (isDue)
             world.Output.CommitPeer(border.Peer, Begin(region.Id, region.Epoch, isAll: false, bytes: 0).Length, region.Lease.Deadline);
 
-        if (world.BuiltGame?.HandlersOf(PlayerEvent.BeforeAction).IsEmpty == false &&
-            (isNewBorder || mayHaveBeenDropped || world.Tick - sent.CoverTick >= TicksPerList))
+        if (isNewBorder || mayHaveBeenDropped || world.Tick - sent.CoverTick >= TicksPerList)
             SendCover(region, border, sent);
 
         KeepChangedRows(region.Entities);

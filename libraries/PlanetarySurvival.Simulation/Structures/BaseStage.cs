@@ -19,6 +19,9 @@ internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, Bor
     /// </summary>
     private const long KeptForMax = 10 * 60 * Base.TicksPerSecond;
 
+    /// <summary>With nobody near, a part waits so long for its neighbours. It then sleeps, and catches up another time.</summary>
+    private const uint WaitTicksMax = 60 * ProtocolLimits.TickRate;
+
     // The parts that are awake, or are to wake.
     private readonly List<(RunningBase Part, bool IsNear)> _parts = [];
 
@@ -42,11 +45,24 @@ internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, Bor
 
             // One that somebody only passed by catches up all the same: so its next day is counted from now.
             var isNear = looks && wasNear;
-            if (!(isNear || part.IsAwake) || !networks.TryPrepare(part, ref jumps))
+            if (!(isNear || part.IsAwake))
                 continue;
+
+            networks.Wake(part);
+            if (networks.Waits(part))
+            {
+                // Waiting does not show that it has run out of work.
+                part.ActiveTick = world.Tick;
+                if (looks && !isNear && world.Tick - part.WokenTick >= WaitTicksMax)
+                    part.Sleep();
+                continue;
+            }
 
             if (part.IsLinked)
                 links.Step(part, ref jumps);
+            else if (!part.TryAdvance(world.Time, ref jumps))
+                continue;
+
             if (looks && !isNear && part.Time >= world.Time)
                 part.Sleep();
             else if (part.Time - part.KeptAt >= KeptForMax)

@@ -63,9 +63,8 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
             : known.Entity;
     }
 
-    /// <summary>Whether this server knows the structures of the region around a place, as far as they are near.</summary>
-    public bool IsKnown(WorldPosition place) =>
-        world.Map.RegionAt(place) is { } view && (world.Region(view.Region)?.IsAuthoritative ?? copies.IsListed(view));
+    /// <summary>Whether this server knows the structures around a place, as far as they are near one of its regions.</summary>
+    public bool IsKnown(WorldPosition place, OwnedRegion own) => copies.IsComplete(place, own.Id);
 
     /// <summary>Takes note of the structures that came or went.</summary>
     public void Update()

@@ -23,6 +23,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     /// <summary>A network that is further behind waits until its surroundings are known: it would catch up without its neighbours' power and goods.</summary>
     private const long HeldLagMin = Base.TicksPerSecond;
 
+    /// <summary>After so long, a network that waits can be used as it is. It catches up later.</summary>
     private const uint HeldTicksMax = 5 * ProtocolLimits.TickRate;
 
     private readonly Dictionary<BodyId, Network> _networkOf = [];
@@ -79,22 +80,16 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         part.Wake(world.Time, world.Tick);
     }
 
-    /// <inheritdoc cref="TryPrepare(RunningBase, ref int)"/>
+    /// <summary>Wakes a part for an action, and brings it towards the present. True if it can be used.</summary>
     public bool TryPrepare(RunningBase part)
     {
         var jumps = RunningBase.JumpsMax;
-        return TryPrepare(part, ref jumps);
-    }
-
-    /// <summary>Wakes a part and brings it towards the present. True if it can be used. A linked part is left to <c>BorderLinks</c>.</summary>
-    public bool TryPrepare(RunningBase part, ref int jumps)
-    {
         Wake(part);
-        if (part.HasMachines && world.Time - part.Time > HeldLagMin && world.Tick - part.WokenTick < HeldTicksMax && !AreSurroundingsKnown(part))
-            return false;
-
-        return part.IsLinked || part.TryAdvance(world.Time, ref jumps);
+        return Waits(part) ? world.Tick - part.WokenTick >= HeldTicksMax : part.IsLinked || part.TryAdvance(world.Time, ref jumps);
     }
+
+    /// <summary>Whether a part that is awake must not catch up yet. It asks for the regions that it waits for.</summary>
+    public bool Waits(RunningBase part) => part.HasMachines && world.Time - part.Time > HeldLagMin && !AreSurroundingsKnown(part);
 
     /// <summary>The structures that a new one could connect to, directly or through others, and the new one itself; in service order.</summary>
     public EntityRecord[] Around(in EntityRecord structure)
@@ -255,15 +250,8 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
     private bool AreSurroundingsKnown(RunningBase part)
     {
-        var reach = LinkMetresMax * WorldPosition.UnitsPerMetre;
-        foreach (var entity in part.Structures)
-        {
-            for (var i = 0; i < 8; i++)
-            {
-                if (!structures.IsKnown(entity.Body.Place.Offset((i & 1) * 2 * reach - reach, (i & 2) * reach - reach, (i & 4) * reach / 2 - reach)))
-                    return false;
-            }
-        }
+        if (!AreNeighboursKnown(part))
+            return false;
 
         foreach (var entity in _backlog.Count > 0 ? part.Structures : [])
         {
@@ -278,6 +266,27 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         }
 
         return true;
+    }
+
+    private bool AreNeighboursKnown(RunningBase part)
+    {
+        var reach = LinkMetresMax * WorldPosition.UnitsPerMetre;
+        var areKnown = true;
+        foreach (ref readonly var entity in part.Structures)
+        {
+            for (var i = 0; i < 8; i++)
+            {
+                // A region beyond the border zone may be no neighbour, and then sends no list.
+                var corner = entity.Body.Place.Offset((i & 1) * 2 * reach - reach, (i & 2) * reach - reach, (i & 4) * reach / 2 - reach);
+                if (part.Region.Id.DistanceMetres(corner) is 0 or > RegionId.BorderZoneMetres || structures.IsKnown(corner, part.Region))
+                    continue;
+
+                world.Destinations.Want(corner, part.Region);
+                areKnown = false;
+            }
+        }
+
+        return areKnown;
     }
 
     private static KnownStructure[] InServiceOrder(List<KnownStructure> structures) =>

@@ -11,7 +11,8 @@ internal sealed class StructureContents(ServerWorld world, MachineNetworks netwo
     /// Brings a structure's machine network up to the present. Returns the part that holds it; null if that cannot be used yet.
     /// </summary>
     public RunningBase? Prepare(OwnedRegion region, BodyId structure) =>
-        networks.Of(region, structure) is { } part && networks.TryPrepare(part) && (!part.IsLinked || links.TryCatchUp(part)) ? part : null;
+        networks.Of(region, structure) is { } part && networks.TryPrepare(part) &&
+        (!part.IsLinked || networks.Waits(part) || links.TryCatchUp(part)) ? part : null;
 
     /// <summary>A structure at the present time, and all that it was made of and that is in it.</summary>
     public (EntityRecord Entity, Stock Items) TakeStock(RunningBase part, BodyId id)

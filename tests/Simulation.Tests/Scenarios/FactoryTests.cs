@@ -86,9 +86,10 @@ public class FactoryTests
     }
 
     [Theory]
-    [InlineData(50)]
-    [InlineData(300)]
-    public void A_network_does_not_catch_up_without_the_generator_of_a_neighbour_that_is_late(int secondsBehind)
+    [InlineData(50, 4)]
+    [InlineData(300, 4)]
+    [InlineData(300, 34)]
+    public void A_network_does_not_catch_up_without_the_generator_of_a_neighbour_that_is_late(int secondsBehind, int secondsLate)
     {
         var mesh = new Scenario(servers: 3, seed: 58, hasDisks: true);
         var factory = Build(mesh, "with a border before the generator");
@@ -96,7 +97,7 @@ public class FactoryTests
         TotalCrashTests.KillAll(mesh);
         mesh.Time += TimeSpan.FromSeconds(secondsBehind);
         mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Entities;
-        mesh.Run(90 * 4);
+        mesh.Run(90 * secondsLate);
 
         // A new link brings all copies again.
         mesh.Carries = (_, _, _) => true;
@@ -104,9 +105,25 @@ public class FactoryTests
         mesh.Cut(ServerOf(factory.Smelter), ServerOf(factory.Generator), ticks: 1);
         mesh.Run(90 * 11);
 
-        AssertMade(factory, iron: 6400, secondsBehind + 15);
+        AssertMade(factory, iron: 6400, secondsBehind + secondsLate + 11);
 
         string ServerOf(ulong structure) => mesh.Acting().Single(owned => owned.Region.Entities.TryGet(new(structure), out _)).World.Server;
+    }
+
+    [Fact]
+    public void A_network_that_waits_for_its_neighbour_can_be_used_as_it_is()
+    {
+        var mesh = new Scenario(servers: 3, seed: 58, hasDisks: true);
+        var factory = Build(mesh, "with a border before the generator");
+        factory.Put(10);
+        TotalCrashTests.KillAll(mesh);
+        mesh.Time += TimeSpan.FromMinutes(5);
+        mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Entities;
+        mesh.Run(90 * 15);
+
+        factory.Put(10);
+
+        AssertMade(factory, iron: 1280, seconds: 0);
     }
 
     [Theory]
