@@ -11,6 +11,13 @@ public abstract partial class GameContext
     /// </summary>
     public abstract ReadOnlySpan<Entity> StructuresNear(double metres);
 
+    /// <summary>Like <see cref="StructuresNear(double)"/>, but returns the nearest 32 of one type, one owner or both.</summary>
+    /// <param name="metres">Up to <see cref="RangeMetresMax"/>.</param>
+    /// <param name="type">The name of a structure in the content; null for all types.</param>
+    /// <param name="owner">Null for all owners. The default id finds the structures that belong to nobody.</param>
+    /// <exception cref="ArgumentException">The content has no such structure.</exception>
+    public abstract ReadOnlySpan<Entity> StructuresNear(double metres, string? type, PlayerId? owner = null);
+
     /// <summary>Returns the type and damage of a structure within <see cref="RangeMetresMax"/>, or null.</summary>
     public abstract StructureCondition? ConditionOf(EntityId structure);
 

@@ -31,7 +31,7 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
     private readonly Dictionary<CellId, Cell> _known = [];
     private readonly Dictionary<(CellId Id, byte Rule), uint> _retryTicks = [];
     private readonly Queue<(CellId Id, WorldPosition Visitor)> _near = new();
-    private readonly HashSet<CellId> _homes = [];
+    private readonly HashSet<(CellId Id, int Height)> _homes = [];
     private readonly HashSet<CellId> _listed = [];
     private uint _roundTick;
 
@@ -51,7 +51,7 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
                 _known[next.Id] = Locate(next.Id);
                 work++;
             }
-            else if (cell.Centre.DistanceMetres(next.Visitor) <= VisitMetres && TryRunOne(cell, rules, messages))
+            else if (IsVisited(cell, next.Visitor) && TryRunOne(cell, rules, messages))
             {
                 work++;
             }
@@ -78,7 +78,7 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
         foreach (var player in surroundings.Players)
         {
             var place = DoubleVector.From(player.Place);
-            if (!_homes.Add(IdAt(place)))
+            if (!_homes.Add((IdAt(place), (int)(player.Place.MetresFromCentre / StepMetres))))
                 continue;
 
             var frame = new SurfaceFrame(place);
@@ -90,6 +90,16 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
                     _near.Enqueue((id, player.Place));
             }
         }
+    }
+
+    // A cell is listed once, with the first player above or below it, who may be too far from the ground.
+    private bool IsVisited(in Cell cell, WorldPosition first)
+    {
+        var players = surroundings.Players;
+        var isVisited = cell.Centre.DistanceMetres(first) <= VisitMetres;
+        for (var i = 0; i < players.Count && !isVisited; i++)
+            isVisited = cell.Centre.DistanceMetres(players[i].Place) <= VisitMetres;
+        return isVisited;
     }
 
     // False if nothing is left to do for the cell in this round.

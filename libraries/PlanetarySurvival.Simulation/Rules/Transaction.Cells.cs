@@ -33,7 +33,10 @@ internal sealed partial class Transaction
         // The edits are loaded when the player comes closer.
         if (IsFirstVisit && _region.Paging.PagedOut.IsNear(natural))
             Refuse(ActionRefusal.TooSoon);
-        if (!GroundQueries.TryFloor(world.Field, Vertical.Above(natural, 0.5), PitMetresMax, out var floor) ||
+
+        // From above all filled terrain that is in range.
+        var height = Math.Max(0.5, _self.Place.MetresFromCentre + RangeMetresMax - natural.MetresFromCentre);
+        if (!GroundQueries.TryFloor(world.Field, Vertical.Above(natural, height), height + PitMetresMax, out var floor) ||
             floor.DistanceMetres(_self.Place) > RangeMetresMax)
             return null;
 

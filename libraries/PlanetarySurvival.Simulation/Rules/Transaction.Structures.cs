@@ -5,6 +5,7 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Structures;
 
@@ -13,10 +14,13 @@ namespace PlanetarySurvival.Simulation.Rules;
 // What a handler reads of structures, and what it orders for them.
 internal sealed partial class Transaction
 {
-    public override ReadOnlySpan<Entity> StructuresNear(double metres)
+    public override ReadOnlySpan<Entity> StructuresNear(double metres) => StructuresNear(metres, type: null, owner: null);
+
+    public override ReadOnlySpan<Entity> StructuresNear(double metres, string? type, PlayerId? owner = null)
     {
         CountRange(metres);
         Count(CallsPerSearch - 1);
+        var kind = type is null ? null : StructureNamed(type);
 
         // A timer may have woken this region alone.
         if (!surroundings.AreKnown(_self.Place, metres, _region))
@@ -26,10 +30,17 @@ internal sealed partial class Transaction
         var near = BeginResults();
         var count = 0;
         foreach (var structure in structures.Near(_self.Place, metres))
-            Insert(near, new Entity { Id = structure.Id, Place = structure.Place, Owner = structure.Owner }, metres, ref count);
+        {
+            if ((kind is null || structure.Kind?.Item == kind.Item) && (owner is null || structure.Owner == owner))
+                Insert(near, new Entity { Id = structure.Id, Place = structure.Place, Owner = structure.Owner }, metres, ref count);
+        }
+
         _foundCount += count;
         return near[..count];
     }
+
+    private StructureKind StructureNamed(string type) => Content.Structures.FirstOrDefault(kind => kind.Name == type) ??
+        throw new ArgumentException($"The content has no structure '{type}'.", nameof(type));
 
     public override StructureCondition? ConditionOf(EntityId structure)
     {
@@ -76,8 +87,7 @@ internal sealed partial class Transaction
         string type, WorldPosition place, double degrees, PlayerId owner, (ItemId Item, uint Units) price, Reply reply)
     {
         CountRange(place.DistanceMetres(_self.Place));
-        var kind = Content.Structures.FirstOrDefault(kind => kind.Name == type) ??
-            throw new ArgumentException($"The content has no structure '{type}'.", nameof(type));
+        var kind = StructureNamed(type);
         if (!double.IsFinite(degrees))
             throw new ArgumentOutOfRangeException(nameof(degrees), $"The heading must be finite, but is {degrees}.");
         if (IsFirstVisit && !MayPopulate(place, RegionEntities.CountMax - _region.Entities.StructureCount))

@@ -101,6 +101,46 @@ public sealed class PopulationTests
     }
 
     [Fact]
+    public void The_ground_is_the_top_of_what_has_been_filled_in_above_it()
+    {
+        var spot = GameRig.Beside(10, 13);
+        var found = default(Ground?);
+        var rig = new GameRig(Define(game =>
+        {
+            game.OnAction<Heap>((c, _) => c.Fill(Vertical.Above(spot, 5), 1, Material.Stone, default));
+            game.OnAction<Survey>((c, _) => found = c.GroundAt(spot));
+        }));
+        var player = rig.Join(Meadow);
+
+        player.Perform(new Heap());
+        rig.Run(Second);
+        player.Perform(new Survey());
+
+        Assert.Equal(6, found!.Value.Place.MetresFromCentre - spot.MetresFromCentre, 0.2);
+        Assert.Equal(Material.Stone, found.Value.Material);
+    }
+
+    [Theory]
+    [InlineData(10, 100)]
+    [InlineData(10, 300)]
+    [InlineData(90, 300)]
+    public void A_player_high_above_keeps_no_cell_from_one_on_the_ground(double x, double metres)
+    {
+        var rig = new GameRig(Game, populates: true);
+        var above = Vertical.Above(GameRig.Beside(x, 10), metres);
+        var flyer = rig.Join(above);
+        rig.Join(Meadow);
+
+        for (var tick = 0; tick < 3 * Second; tick++)
+        {
+            flyer.Put(above);
+            rig.Run(1);
+        }
+
+        Assert.Empty(Visit(Game).All<Stone>().Except(rig.All<Stone>()));
+    }
+
+    [Fact]
     public void A_rule_that_fails_is_tried_again_later_and_holds_up_no_other()
     {
         var readyAt = GameRig.Start.AddSeconds(30).ToUnixTimeMilliseconds();
@@ -184,4 +224,7 @@ public sealed class PopulationTests
 
     [Action(1)]
     private record struct Survey;
+
+    [Action(2)]
+    private record struct Heap;
 }
