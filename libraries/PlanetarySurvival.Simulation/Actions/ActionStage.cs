@@ -36,7 +36,7 @@ internal sealed class ActionStage(
         var carried = player.Items;
         _allowed = null;
         var (refusal, body) = Try(player, action);
-        var isOpen = errands.TryFollowUp(player, _allowed);
+        var isOpen = errands.IsOpen(player);
         game.Flush();
         if (refusal == ActionRefusal.None && !isOpen && _allowed is { } done)
         {

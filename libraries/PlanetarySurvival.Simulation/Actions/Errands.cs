@@ -53,12 +53,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
     private readonly List<Errand> _open = [];
 
     /// <summary>Whether the player's last action will be answered when another region has done it. The game then hears of it too.</summary>
-    public bool TryFollowUp(Player player, in BuiltInAction? action)
-    {
-        var errand = Find(player.Id, player.Inputs.Applied);
-        errand?.BuiltIn = action;
-        return errand is not null;
-    }
+    public bool IsOpen(Player player) => Find(player.Id, player.Inputs.Applied) is not null;
 
     /// <summary>A player's hand reaches for a place in another region. Nothing was done if this is a refusal.</summary>
     public ActionRefusal Begin(Player player, in PlayerAction action, WorldPosition place, RegionId target)
@@ -82,7 +77,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
                 return ActionRefusal.Full;
 
             player.Inventory[action.Item.Number] -= units;
-            var fill = new TransferPayload.Fill(player.Id, errand.Sequence, action.Size, place);
+            var fill = new TransferPayload.Fill(player.Id, errand.Sequence, action.Size, place, action.Hand);
             region.Transfers.Send((action.Item, units), Above(player.Place), target, fill);
             (errand.IsSent, errand.Awaited) = (true, 1);
         }
@@ -199,7 +194,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
         if (!reader.Complete || !isSource || !isTarget || player.IsNone)
             return;
 
-        var order = new TransferPayload.Items(player, sequence);
+        var order = new TransferPayload.Items(player, sequence) { Completes = action };
         var region = world.Region(target);
         var isMoving = region is not { Lifecycle.IsWindingDown: false } || !world.IsCurrent(source, sourceEpoch) ||
             world.Players.GetValueOrDefault(player)?.Epoch > playerEpoch;
@@ -271,6 +266,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
             var part = Math.Min(unearned, amounts[i]);
             unearned -= part;
             region.Transfers.Send(((Material)i, (uint)amounts[i]), place, target, order with { UnearnedUnits = (uint)part });
+            order = order with { Completes = default };
             drops++;
         }
 
@@ -313,7 +309,8 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
         if (Find(new PlayerId(reader.UInt64()), answer.Sequence) is not { Answer: null } errand)
             return;
 
-        errand.Awaited += reader.Byte();
+        errand.Drops = reader.Byte();
+        errand.Awaited += errand.Drops;
         End(errand, answer);
     }
 
@@ -342,8 +339,11 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
             return;
 
         errand.Region.Transfers.OpenErrands--;
-        if (answer?.Refusal == ActionRefusal.None && errand.BuiltIn is { } done &&
-            world.Players.GetValueOrDefault(errand.Player) is { IsFrozen: false, Region.IsAuthoritative: true } actor)
+
+        // A fill that has used up all material sends no item drop that could complete it.
+        if (answer?.Refusal == ActionRefusal.None && errand is { Drops: 0, Awaited: <= 0 } &&
+            world.Players.GetValueOrDefault(errand.Player) is { IsFrozen: false, Region.IsAuthoritative: true } actor &&
+            game.Describe(actor, errand.Action, errand.Place) is { } done)
             game.Raise(actor, PlayerEvent.AfterAction, done);
 
         if (answer is null)
@@ -363,10 +363,27 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
         player.Add(drop.Item, drop.Units);
         if (Find(order.Player, order.Sequence)?.Action.Kind == PlayerActionKind.Dig)
             player.Progress = player.Progress.Gain(Lessons.Digging(drop.Units - Math.Min(drop.Units, order.UnearnedUnits)));
+        if (order.Completes.Kind != PlayerActionKind.None)
+            Complete(player, order.Completes, drop);
         player.Unsaved = true;
         player.LogExchange();
         CountDown(order);
         return true;
+    }
+
+    /// <summary>Runs <c>AfterAction</c> in the frame of the arrival, so that a crash can neither skip nor repeat it.</summary>
+    private void Complete(Player player, in PlayerAction action, in EntityRecord drop)
+    {
+        if (game.Describe(player, action, drop.Body.Place) is not { } done)
+            return;
+
+        if (action.Kind == PlayerActionKind.Take)
+        {
+            var taken = Surroundings.Of(drop) with { Metres = done.Place.DistanceMetres(player.Place) };
+            done = done with { Target = taken, Item = world.Content.FindItem(drop.Item)?.Name };
+        }
+
+        game.Raise(player, PlayerEvent.AfterAction, done);
     }
 
     /// <summary>The same for one that is to be filled in.</summary>
@@ -388,7 +405,9 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
         }
 
         // What is left comes back, and with it whatever gave way.
-        var drops = Send(region, carried, order.Place, source, new TransferPayload.Items(order.Player, order.Sequence));
+        var action = new PlayerAction(PlayerActionKind.Fill, order.Hand, (Material)drop.Item.Number, order.Size, 0, 0, 0, 0);
+        var rest = new TransferPayload.Items(order.Player, order.Sequence) { Completes = action };
+        var drops = Send(region, carried, order.Place, source, rest);
         var spent = drop.Units - (uint)carried[drop.Item.Number];
         carried[drop.Item.Number] = 0;
         Answer(from, order.Player, new ActionAnswer(order.Sequence, refusal, 0, spent, Gained(carried)), drops);
@@ -428,6 +447,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
 
         public ActionAnswer? Answer { get; set; }
 
-        public BuiltInAction? BuiltIn { get; set; }
+        /// <summary>The item drops that the answer announces.</summary>
+        public int Drops { get; set; }
     }
 }
