@@ -75,6 +75,12 @@ public sealed class Bot
         return nearest;
     }
 
+    /// <summary>Returns the nearest other player in view; null if there is none. That can be one of the simulator's own.</summary>
+    public Entity? NearestPlayer() => PlayersInView().OrderBy(player => player.Metres).Cast<Entity?>().FirstOrDefault();
+
+    /// <summary>Returns another player if it is in view, and otherwise null. See <see cref="MeshSimulator.IdOfBot"/>.</summary>
+    public Entity? Find(PlayerId player) => PlayersInView().Where(other => other.Id == player).Cast<Entity?>().FirstOrDefault();
+
     /// <summary>Returns an input that walks or runs towards a place.</summary>
     public PlayerInput Towards(double x, double z, bool runs = false)
     {
@@ -106,6 +112,9 @@ public sealed class Bot
         ArgumentOutOfRangeException.ThrowIfGreaterThan(time, TimeSpan.FromSeconds(15));
         _player.LogOutInStorm((long)time.TotalMicroseconds);
     }
+
+    private IEnumerable<Entity> PlayersInView() => _player.Avatars.ToArray().Select(avatar =>
+        new Entity { Id = avatar.Id, Place = avatar.Place, Metres = avatar.Place.DistanceMetres(Place), IsUpright = true });
 
     private string? NameOf(in BodyState body) => body.Type != 0
         ? _game.TypeOf(body.Type)?.Name

@@ -3,12 +3,16 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Queries;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>One consistent state of the whole world, with every player and entity exactly once: in the running mesh, or as a backup would have it.</summary>
 public sealed class Census
 {
+    private const double GroundSearchMetres = GameContext.RangeMetresMax;
+
     private readonly GameDefinition? _game;
     private readonly Dictionary<PlayerId, WorldPosition> _places = [];
 
@@ -27,9 +31,10 @@ public sealed class Census
     /// <summary>What the players have received from the simulator's own shop.</summary>
     internal List<Stock> Grants { get; } = [];
 
-    internal IEnumerable<Message> Messages => Entities.Where(IsPending).Select(entity => BodilessFormat.Read(entity).Content!.Value);
+    /// <summary>With their encoded edits.</summary>
+    internal Dictionary<ChunkId, byte[]> EditedChunks { get; } = [];
 
-    internal HashSet<ChunkId> EditedChunks { get; } = [];
+    internal IEnumerable<Message> Messages => Entities.Where(IsPending).Select(entity => BodilessFormat.Read(entity).Content!.Value);
 
     /// <summary>Returns a component of every player and entity that has it.</summary>
     public IEnumerable<(EntityId Id, TComponent Value)> All<TComponent>()
@@ -70,6 +75,27 @@ public sealed class Census
     public WorldPosition? PlaceOf(EntityId id) => id.IsPlayer
         ? _places.TryGetValue(new PlayerId(id.Value), out var place) ? place : null
         : Entities.Find(entity => entity.Body.Id.Value == id.Value).Body.Place is var found && found != default ? found : null;
+
+    /// <summary>
+    /// Returns the highest ground with its edits at a place in metres from the north pole; null if there is none within 80 m of the natural
+    /// ground.
+    /// </summary>
+    public Ground? GroundAt(double x, double z)
+    {
+        var natural = ThinWorld.Beside(x, z);
+        var field = new VoxelField(ThinWorld.Planet, chunksMax: 1);
+        foreach (var (chunk, delta) in EditedChunks)
+            field.LoadDelta(chunk, delta);
+        if (!GroundQueries.TryFloor(field, Vertical.Above(natural, GroundSearchMetres), 2 * GroundSearchMetres, out var floor))
+            return null;
+
+        var material = GroundQueries.MaterialAt(field, Vertical.Above(floor, -ChunkId.VoxelMetres / 2));
+        return new Ground(floor, floor.MetresFromCentre - ThinWorld.Planet.WaterMetres, material);
+    }
+
+    /// <summary>Returns how far the ground at a place has been raised by edits, in metres. It is negative in a pit.</summary>
+    public double? GroundRaisedMetres(double x, double z) =>
+        GroundAt(x, z)?.Place.MetresFromCentre - ThinWorld.Beside(x, z).MetresFromCentre;
 
     internal static bool IsPending(EntityRecord entity) => !entity.HasBody && BodilessFormat.Read(entity).Content is not null;
 

@@ -70,7 +70,7 @@ internal sealed partial class GameServerProcess
             World.Downtime = downtime;
             World.Lag = lag;
             World.Builds = _node.Builds;
-            _simulation.Step(now, date);
+            _simulation.Step(now, date + _mesh.Skipped);
             return true;
         }
         catch (Poison.StrikeException strike) when (World.Trail.Freeze())

@@ -19,7 +19,7 @@ internal sealed class Matter(WholeMesh mesh)
 {
     private static readonly EntityRecord[] Spawned = [.. ThinWorld.Regions.SelectMany(region => SpawnDrops.In(region, ThinWorld.Planet))];
 
-    private readonly Dictionary<(ChunkId Chunk, ulong Stamp), MaterialAmounts> _chunks = [];
+    private readonly Dictionary<(ChunkId Chunk, ulong Stamp), (MaterialAmounts Units, byte[] Delta)> _chunks = [];
 
     // The differences that a forfeit has left: of each material, then of messages and of entities.
     private readonly long[] _accepted = new long[MaterialAmounts.MaterialsMax + 2];
@@ -210,11 +210,11 @@ internal sealed class Matter(WholeMesh mesh)
             return;
         }
 
-        census.EditedChunks.Add(chunk);
         if (!_chunks.TryGetValue((chunk, stamp), out var edits))
-            _chunks.Add((chunk, stamp), edits = Edits(chunk, delta));
+            _chunks.Add((chunk, stamp), edits = (Edits(chunk, delta), delta.ToArray()));
+        census.EditedChunks[chunk] = edits.Delta;
         for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
-            sum[i] += edits[i];
+            sum[i] += edits.Units[i];
     }
 
     private static MaterialAmounts Edits(ChunkId chunk, ReadOnlySpan<byte> bytes)

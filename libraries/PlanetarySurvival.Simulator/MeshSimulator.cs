@@ -36,6 +36,10 @@ public sealed class MeshSimulator(GameDefinition game)
 
     internal List<(StructureKind Kind, double X, double Z, int Owner, Stock Items)> Structures { get; } = [];
 
+    internal List<(PlayerId Owner, PlayerId Friend)> Friends { get; } = [];
+
+    internal List<(TimeSpan Time, TimeSpan After)> Skips { get; } = [];
+
     internal List<(string Name, Func<Census, bool> Holds)> Invariants { get; } = [];
 
     internal List<(string Name, Func<Census, bool> Holds)> Goals { get; } = [];
@@ -43,6 +47,13 @@ public sealed class MeshSimulator(GameDefinition game)
     /// <summary>Begins a simulation of a game class.</summary>
     public static MeshSimulator For<TGame>()
         where TGame : IGame, new() => new(GameDefinition.Of<TGame>());
+
+    /// <summary>Returns the player of a bot. The first call of <see cref="WithBot"/> adds bot 0.</summary>
+    public static PlayerId IdOfBot(int bot)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(bot);
+        return new PlayerId(WholeMesh.FirstBot + (ulong)bot);
+    }
 
     /// <summary>Adds a player.</summary>
     /// <param name="x">Where it begins.</param>
@@ -77,6 +88,33 @@ public sealed class MeshSimulator(GameDefinition game)
         var kind = Game.Content.Structures.FirstOrDefault(kind => kind.Name == type && kind.Machine is null)
             ?? throw new ArgumentException($"{Game.Name} has no structure '{type}' that is no machine.", nameof(type));
         Structures.Add((kind, x, z, Bots.Count - 1, StockOf(items)));
+        return this;
+    }
+
+    /// <summary>Puts one bot on another's friend list, so that it may use that bot's structures. The reverse needs a second call.</summary>
+    /// <param name="owner">The number of a bot that has been added, from 0.</param>
+    /// <param name="friend">The number of another.</param>
+    public MeshSimulator WithFriend(int owner, int friend)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(owner, Bots.Count);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(friend, Bots.Count);
+        Friends.Add((IdOfBot(owner), IdOfBot(friend)));
+        return this;
+    }
+
+    /// <summary>
+    /// Lets time pass at once on all servers: timers come due, machines catch up, and entities and pending messages expire. Systems and
+    /// bots get no ticks for that time. Several calls add up.
+    /// </summary>
+    /// <param name="time">Up to a year.</param>
+    /// <param name="after">When, counted from the start of the faults: up to 8 seconds.</param>
+    public MeshSimulator SkippingTime(TimeSpan time, TimeSpan after)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(time, TimeSpan.FromDays(366));
+        ArgumentOutOfRangeException.ThrowIfLessThan(after, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(after, TimeSpan.FromSeconds(8));
+        Skips.Add((time, after));
         return this;
     }
 

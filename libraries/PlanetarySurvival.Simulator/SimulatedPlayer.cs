@@ -64,6 +64,8 @@ internal class SimulatedPlayer
 
     public ReadOnlySpan<BodyState> Bodies => _primary is { } primary ? primary.World.Bodies : [];
 
+    public ReadOnlySpan<AvatarState> Avatars => _primary is { } primary ? primary.World.Avatars : [];
+
     /// <summary>How many inputs it has made.</summary>
     public uint Inputs => (uint)_inputs.Count;
 

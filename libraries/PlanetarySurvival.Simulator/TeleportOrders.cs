@@ -40,12 +40,18 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         mesh.Observer.Destinations.Remove(player.Id);
     }
 
-    public Directives Read(LoadDirectives load) => (mesh.Script?.Read(load) ?? new Directives()) with
+    public Directives Read(LoadDirectives load) => (mesh.Script?.Read(load) ?? FriendsOfBots(load)) with
     {
         Teleports = [.. _open.Values.Where(order => load.Players.Contains(order.Player))],
         Mail = mesh.Mailbox.Read(load),
         Copies = mesh.Database.Read(load.Subscribed),
         DueCells = load.Deadlines is { } page ? mesh.Database.DueCells(page) : [],
+    };
+
+    private Directives FriendsOfBots(LoadDirectives load) => new()
+    {
+        Friends = (mesh.Game?.Friends ?? []).Where(pair => load.Owners.Contains(pair.Owner))
+            .ToLookup(pair => pair.Owner, pair => pair.Friend),
     };
 
     public FinishTeleport Finish(FinishTeleport finish)

@@ -11,7 +11,8 @@ namespace PlanetarySurvival.Simulator;
 /// <summary>The game that a mesh runs, its activation and its builds.</summary>
 internal sealed partial class WholeMesh
 {
-    private const ulong FirstBot = 101;
+    public const ulong FirstBot = 101;
+
     private const ulong FirstEntity = 2_000_000;
     private const ulong FirstStructure = 3_000_000;
 
@@ -26,6 +27,9 @@ internal sealed partial class WholeMesh
     public bool IsActivated { get; private set; }
 
     public Mailbox Mailbox { get; }
+
+    /// <summary>The time that the game's test has skipped so far. Ticks add it to the world's time.</summary>
+    public TimeSpan Skipped { get; private set; }
 
     public Deliveries Deliveries => field ??= new(this);
 
@@ -46,6 +50,8 @@ internal sealed partial class WholeMesh
 
         if (!IsActivated && _without == Rule.None)
             Time.After(Beginning, () => IsActivated = true);
+        foreach (var (time, after) in Game.Skips)
+            Time.After(Beginning + (long)after.TotalMicroseconds, () => Skip(time));
         foreach (var (index, (x, z, play, items)) in Game.Bots.Index())
         {
             var player = Join(FirstBot + (ulong)index, Role.Bot, ThinWorld.Beside(x, z), items);
@@ -66,6 +72,12 @@ internal sealed partial class WholeMesh
             Matter.Give(built);
             OldWorld.Save(this, built);
         }
+    }
+
+    private void Skip(TimeSpan time)
+    {
+        Time.Tell($"{time} is skipped");
+        Skipped += time;
     }
 
     private void FinishUpgrade()

@@ -474,8 +474,9 @@ internal sealed partial class WholeMesh
         var tolerance = TimeSpan.FromSeconds(5) + TimeSpan.FromMicroseconds(Time.Now / 10);
         foreach (var server in Servers.Values.Where(one => one.IsRunning && one.World.Regions.Exists(region => region.IsAuthoritative)))
         {
+            // A server adds skipped time from its next tick on.
             var ahead = server.World.RunningTime - Time.Date;
-            if (ahead > tolerance || -ahead > tolerance + TimeSpan.FromMicroseconds(Time.Now))
+            if (ahead > tolerance + Skipped || -ahead > tolerance + TimeSpan.FromMicroseconds(Time.Now))
                 Observer.Fail($"F5: {server.Name} lets things expire at {server.World.RunningTime:u}, but it is {Time.Date:u}");
         }
     }

@@ -56,9 +56,9 @@ internal static class CookbookScenes
     private static MeshSimulator Raid(MeshSimulator simulator) => simulator
         .WithStructure(Claims.Post, 3, Estate)
         .WithBot(-3, Estate + 2, Plunder, ("grenade", 200), ("stone", 640))
-        .Always("the claimed ground is untouched", world => !world.EditedChunks.Contains(ChunkAt(-1, Estate)) &&
-            !world.EditedChunks.Contains(ChunkAt(1, Estate)))
-        .Sometimes("a grenade blows a crater", world => world.EditedChunks.Contains(ChunkAt(-1, Estate + 25)));
+        .Always("the claimed ground is untouched", world => !world.EditedChunks.ContainsKey(ChunkAt(-1, Estate)) &&
+            !world.EditedChunks.ContainsKey(ChunkAt(1, Estate)))
+        .Sometimes("a grenade blows a crater", world => world.EditedChunks.ContainsKey(ChunkAt(-1, Estate + 25)));
 
     // It never steers, because what it knows of its place can be seconds old.
     private static PlayerInput Plunder(Bot bot)
