@@ -54,7 +54,7 @@ public sealed class AfterActionTests
         var mesh = new Scenario(servers: 3, seed: 31, hasDisks: true, game: new MeshSimulator(Game));
         mesh.Run(100);
         var (client, way) = ErrandsTests.StandingBeforeTheFace(mesh);
-        mesh.Acting().SelectMany(owned => owned.Region.Players).Single().Add(Material.Titanium, 4096);
+        mesh.Acting().SelectMany(owned => owned.Region.Players).Single().Add(Material.Titanium, 1000);
         mesh.Run(20);
         var before = Materials();
         var sequence = (uint)client.Made + 2;

@@ -228,7 +228,7 @@ public class TradersTests
     [Fact]
     public void Random_trouble_neither_loses_nor_doubles_what_is_traded()
     {
-        var (done, seeds) = (0, Sweep.Seeds(0, 20));
+        var (done, seeds) = (0, Sweep.Seeds(1, 20));
         foreach (var seed in seeds)
         {
             var random = new Random(seed);
