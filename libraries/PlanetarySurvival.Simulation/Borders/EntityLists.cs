@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Borders;
 

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
 

@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 

@@ -2031,6 +2031,20 @@ data:
             annotations:
               summary: "An operator has switched off {{ $value }} of the game's handlers."
   
+          - alert: GameWorkStuck
+            expr: max by (message) (game_late_seconds) > 120
+            for: 1m
+            labels: { severity: warning }
+            annotations:
+              summary: "The oldest timer or message {{ $labels.message }} is {{ $value | humanizeDuration }} late."
+  
+          - alert: GameBacklogFull
+            expr: max by (kind) (game_backlog_share) > 0.9
+            for: 10m
+            labels: { severity: warning }
+            annotations:
+              summary: "A region uses {{ $value | humanizePercentage }} of its room for {{ $labels.kind }}."
+  
           - alert: BackupOld
             expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600
             labels: { severity: warning }
@@ -3286,7 +3300,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "9c859e6864e6f6e84471f6c5f2116693122caa43dcf836c1b77aec2b462bdc39" }
+      annotations: { planetary-survival/settings: "79b404fd2d8bae06c94cca8956b9f7ceaf16e270f7f4978d5e57d88b364e2563" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false

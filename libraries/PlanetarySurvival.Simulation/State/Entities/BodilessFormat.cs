@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
 
