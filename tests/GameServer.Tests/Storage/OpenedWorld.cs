@@ -188,6 +188,13 @@ internal static class OpenedWorld
     private static string DescribeGame(in EntityRecord entity)
     {
         var components = entity.Components;
+        if (RecordOf(entity) is PendingMessage { Message: { Purpose: MessagePurpose.Near, Units: 0, Payload: var payload } near })
+        {
+            // As releases up to 1.3 stored it.
+            byte[] bytes = [.. components.Bytes[..BodilessFormat.HeaderSize], .. payload.Bytes];
+            return $"Message {near.Id.Value}: type {near.Number}, {Convert.ToHexStringLower(bytes)}";
+        }
+
         var kind = RecordOf(entity) switch { GameTimer => "Timer", VisitedCells => "Visits", _ => $"{entity.Motion}" };
         return $"{kind} {entity.Body.Id.Value}: type {entity.Type}, {Convert.ToHexStringLower(components.Bytes)}";
     }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Npgsql;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
@@ -6,7 +7,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
-public sealed class ReleasedWorldTests
+public sealed partial class ReleasedWorldTests
 {
     [Theory]
     [InlineData("dd1dfa4", "journal")]
@@ -40,7 +41,8 @@ public sealed class ReleasedWorldTests
             IGame game = release is "29ded457" or "3d4dd7ab" ? new SurvivalWithClans() : new Survival();
             var found = await OpenedWorld.DescribeAsync(world, journal.FullName, game, activatesGame);
 
-            Assert.Equal(await File.ReadAllLinesAsync(Fixtures.PathOf(release, $"expected-{source}.txt")), found);
+            var expected = await File.ReadAllLinesAsync(Fixtures.PathOf(release, $"expected-{source}.txt"));
+            Assert.Equal(expected.Select(WithoutPhase), found.Select(WithoutPhase));
             await using var opened = NpgsqlDataSource.Create(world);
             Assert.Equal([3], await opened.ReadRowsAsync(WorldSettingsSql.Format, [], row => row.GetInt32(0), default));
         }
@@ -49,4 +51,10 @@ public sealed class ReleasedWorldTests
             journal.Delete(recursive: true);
         }
     }
+
+    // A message's flags now hold its phase and where it waits. That a posted one was a timer has moved from them to its purpose, 0d.
+    private static string WithoutPhase(string line) => MessageFlags().Replace(line, "01$1..");
+
+    [GeneratedRegex(@"(?<=Message \d+: type 256, \w{52})(?:01|0d)(\w\w)\w\w")]
+    private static partial Regex MessageFlags();
 }
