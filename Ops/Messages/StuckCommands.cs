@@ -71,7 +71,7 @@ internal static class StuckCommands
 
         output.Show(Table(Groups(stuck, world)));
         if (!parsed.GetValue(Yes))
-            throw new CommandException(ExitCode.Usage, $"Nothing was cancelled. Pass --yes to cancel these {stuck.Count} for good.");
+            throw new CommandException(ExitCode.Usage, "Nothing was cancelled. That cannot be undone; pass --yes to confirm it.");
 
         await Database.Of(parsed).NoteAsync("cancel stuck messages", $"{stuck.Count} of {NameOf(stuck[0].Message, world)}", cancellation);
 

@@ -15,6 +15,7 @@ internal sealed class HandlerLog(ServerWorld world)
 
     private readonly Dictionary<string, uint> _failedTicks = new(StringComparer.Ordinal);
     private readonly Dictionary<string, uint> _waitedTicks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (uint First, uint Last)> _waits = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (uint Second, int Lines)> _lines = new(StringComparer.Ordinal);
 
     public void Failed(string handler, EntityId self, Exception cause)
@@ -32,6 +33,15 @@ internal sealed class HandlerLog(ServerWorld world)
 
         _waitedTicks[handler] = world.Tick;
         world.Output.Requests.Add(new HandlerLogged(handler, self, $"The handler waits until {condition}."));
+    }
+
+    /// <summary>Like <see cref="Waits"/>, for a wait that is usually short. It is reported once it has recurred for ten seconds.</summary>
+    public void KeepsWaiting(string handler, EntityId self, string condition)
+    {
+        var first = _waits.TryGetValue(handler, out var wait) && world.Tick - wait.Last < TicksPerFailure ? wait.First : world.Tick;
+        _waits[handler] = (first, world.Tick);
+        if (world.Tick - first >= TicksPerFailure)
+            Waits(handler, self, condition);
     }
 
     public void Write(string handler, EntityId self, string text)

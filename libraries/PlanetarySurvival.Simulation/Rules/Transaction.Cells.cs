@@ -56,9 +56,8 @@ internal sealed partial class Transaction
         if (room <= RegionEntities.CountMax / 2)
             throw Exceeded(
                 $"populates a region that has only {RegionEntities.CountMax / 2} places of that kind left, which it must leave free");
-        if (!surroundings.AreKnown(place, SettledMetres, _region))
-            Refuse(ActionRefusal.TooSoon);
 
+        AwaitSurroundings(place, SettledMetres);
         structures.Update();
         return structures.Near(place, SettledMetres).TrueForAll(structure => structure.Owner.IsNone);
     }

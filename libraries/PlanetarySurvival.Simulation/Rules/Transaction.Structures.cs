@@ -23,9 +23,7 @@ internal sealed partial class Transaction
         var kind = type is null ? null : StructureNamed(type);
 
         // A timer may have woken this region alone.
-        if (!surroundings.AreKnown(_self.Place, metres, _region))
-            Refuse(ActionRefusal.TooSoon);
-
+        AwaitSurroundings(_self.Place, metres);
         structures.Update();
         var near = BeginResults();
         var count = 0;
@@ -37,6 +35,15 @@ internal sealed partial class Transaction
 
         _foundCount += count;
         return near[..count];
+    }
+
+    private void AwaitSurroundings(WorldPosition place, double metres)
+    {
+        if (surroundings.AreKnown(place, metres, _region))
+            return;
+
+        _log.KeepsWaiting(_last!.Name, _self.Id, "the regions around it are open, and their servers can be reached");
+        Refuse(ActionRefusal.TooSoon);
     }
 
     private StructureKind StructureNamed(string type) => Content.Structures.FirstOrDefault(kind => kind.Name == type) ??

@@ -34,7 +34,7 @@ public sealed class StuckCommandTests(BackedUpWorld worlds) : IClassFixture<Back
 
     [Theory]
     [InlineData("Say what to cancel")]
-    [InlineData("Nothing was cancelled. Pass --yes to cancel these 3", "--message", "hammer")]
+    [InlineData("Nothing was cancelled.", "--message", "hammer")]
     public async Task Without_a_selection_and_a_confirmation_nothing_changes(string error, params string[] selection)
     {
         await using var world = await LitteredWorld.FillAsync(await worlds.CreateAsync());

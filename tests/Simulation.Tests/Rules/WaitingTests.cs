@@ -175,6 +175,19 @@ public sealed class WaitingTests
     }
 
     [Fact]
+    public void A_handler_that_keeps_waiting_for_a_neighbour_is_reported()
+    {
+        var (game, border) = (Define(_ => { }), EntityAddress.Of(new BodyId(7), GameRig.Beside(1990, 10)));
+        var rig = new GameRig(game, [GameRig.Entity(game, "bell", 7, border.Place), Stored.Timer(8, 4, border, border.Place, dueAt: 1)]);
+
+        rig.Run(5 * Second);
+        Assert.Empty(rig.Lines);
+        rig.Run(10 * Second);
+
+        Assert.StartsWith("The handler waits until the regions around it", Assert.Single(rig.Lines), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void An_operator_cancels_a_timer_and_a_message_and_their_items_come_back()
     {
         var rig = Rig(c => _ = c.Post(Bell, new Ring(), "brick", 1) && c.Post(Bell, new Ring(), "brick", 2, at: c.Now));
@@ -207,6 +220,7 @@ public sealed class WaitingTests
         game.OnAction<Act>((c, _) => act(c));
         game.OnAction<Grab>((c, _) => c.Grab(Hand.Right));
         game.OnMessage<Grind, Rings>((c, _, ref _) => c.Post(c.Named("treasury", "crown"), new Ring()));
+        game.OnMessage<Look, Rings>((c, _, ref rings) => rings.Count = c.StructuresNear(80).Length);
         game.OnMessage<Go, Rings>((c, go, ref _) => c.Teleport(go.Place));
         game.OnMessage<Ring, Rings>((c, ring, ref rings) =>
         {
@@ -236,4 +250,7 @@ public sealed class WaitingTests
 
     [Message(3)]
     private record struct Go(WorldPosition Place);
+
+    [Message(4)]
+    private record struct Look;
 }
