@@ -42,7 +42,7 @@ public sealed partial class ReleasedWorldTests
             var found = await OpenedWorld.DescribeAsync(world, journal.FullName, game, activatesGame);
 
             var expected = await File.ReadAllLinesAsync(Fixtures.PathOf(release, $"expected-{source}.txt"));
-            Assert.Equal(expected.Select(WithoutPhase), found.Select(WithoutPhase));
+            Assert.Equal(expected.Select(Migrated), found);
             await using var opened = NpgsqlDataSource.Create(world);
             Assert.Equal([3], await opened.ReadRowsAsync(WorldSettingsSql.Format, [], row => row.GetInt32(0), default));
         }
@@ -52,9 +52,14 @@ public sealed partial class ReleasedWorldTests
         }
     }
 
-    // A message's flags now hold its phase and where it waits. That a posted one was a timer has moved from them to its purpose, 0d.
-    private static string WithoutPhase(string line) => MessageFlags().Replace(line, "01$1..");
+    // What becomes of a posted message's purpose and flags. One for an absent player is a parcel once its region has run.
+    private static string Migrated(string line) => PostedMessage().Replace(line, match =>
+    {
+        var (head, number) = (match.Groups["head"].Value, match.Groups["number"].Value);
+        var isParcel = match.Groups["isForPlayer"].Value == "01" && !line.StartsWith("Message", StringComparison.Ordinal);
+        return match.Groups["flags"].Value == "02" ? $"{head}0d{number}00" : $"{head}01{number}{(isParcel ? "08" : "00")}";
+    });
 
-    [GeneratedRegex(@"(?<=Message \d+: type 256, \w{52})(?:01|0d)(\w\w)\w\w")]
-    private static partial Regex MessageFlags();
+    [GeneratedRegex(@"(?<head>Message \d+: type 256, \w{16}(?<isForPlayer>\w\w)\w{34})01(?<number>\w\w)(?<flags>\w\w)")]
+    private static partial Regex PostedMessage();
 }

@@ -123,8 +123,7 @@ public sealed class MessageRangeTests
 
         records.Remove(new BodyId(1000));
         rig.Run(60);
-        Assert.DoesNotContain(rig.Entities, entity => entity.Body.Id == Box);
-        Assert.Equal(3, rig.Units("brick"));
+        Assert.Equal(3u, Assert.Single(rig.Entities, entity => entity.IsDrop && entity.Item != stone.Item).Units);
     }
 
     [Fact]

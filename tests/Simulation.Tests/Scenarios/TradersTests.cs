@@ -228,7 +228,7 @@ public class TradersTests
     [Fact]
     public void Random_trouble_neither_loses_nor_doubles_what_is_traded()
     {
-        var (done, seeds) = (0, Sweep.Seeds(1, 20));
+        var (done, seeds) = (0, Sweep.Seeds(0, 20));
         foreach (var seed in seeds)
         {
             var random = new Random(seed);
@@ -262,8 +262,11 @@ public class TradersTests
         var way = (ushort)(sequence / 180 % 2 * 32768 + 16384);
         var random = new Random((int)(sequence + client.Id.Value));
         var (iron, motors) = (new Goods(Material.Iron, (byte)random.Next(3)), new Goods(Motor, (byte)random.Next(3)));
+
+        // A trader that always accepted would be stuck on the first offer that it cannot pay for.
         var action = sequence % 20 != 0 ? default
-            : client.Offers.LastOrDefault() is { IsDone: false, Player.IsNone: false } offer ? PlayerAction.Trade(other.Id, offer.Asked, offer.Given)
+            : client.Offers.LastOrDefault() is { IsDone: false, Player.IsNone: false } offer && random.Next(4) > 0
+            ? PlayerAction.Trade(other.Id, offer.Asked, offer.Given)
             : random.Next(2) == 0 ? PlayerAction.Trade(other.Id, iron, motors) : PlayerAction.Trade(other.Id, motors, iron);
         return new PlayerInput(0, (sbyte)(sequence % 180 < 60 ? 127 : 0), way, 0, 0, action);
     };
