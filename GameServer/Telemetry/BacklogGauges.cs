@@ -16,10 +16,10 @@ internal static class BacklogGauges
             .Distinct().ToDictionary(layout => (int)layout!.Number, layout => layout!.Name);
         names[0] = Mesh;
         meter.CreateObservableGauge(
-            "game_backlog", () => ByKind(filling => filling.Count),
+            "game_backlog", () => ByKind(used => used.Count),
             description: "Timers, pending messages and named entities in this server's regions.");
         meter.CreateObservableGauge(
-            "game_backlog_share", () => ByKind(filling => filling.Share),
+            "game_backlog_share", () => ByKind(used => used.Share),
             description: "The share of its limit that the fullest region uses.");
         meter.CreateObservableGauge(
             "game_late_seconds",
@@ -28,7 +28,7 @@ internal static class BacklogGauges
                   select new Measurement<double>(late.Item, [new("message", names.GetValueOrDefault(late.Index) ?? $"#{late.Index}")]),
             description: "How late the oldest timer or message is that cannot take effect.");
 
-        Measurement<double>[] ByKind(Func<Filling, double> value) =>
+        Measurement<double>[] ByKind(Func<Occupancy, double> value) =>
         [
             new(value(backlog.Timers), [new("kind", "timers")]),
             new(value(backlog.Messages), [new("kind", "messages")]),

@@ -55,7 +55,7 @@ internal enum ParcelCause : byte
     /// <summary>Its recipient is a player who is offline or far away, or an entity in a player's hand. It is due when it expires.</summary>
     Absence = 1,
 
-    /// <summary>It cannot take effect for now, and its region is crowded. It is due after a pause.</summary>
+    /// <summary>Its last attempt was in vain, and its region is crowded. It is due when the next attempt is.</summary>
     Pause = 2,
 }
 

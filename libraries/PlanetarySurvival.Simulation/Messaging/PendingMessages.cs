@@ -86,6 +86,9 @@ internal sealed class PendingMessage(in Message message) : BodilessRecord(messag
     /// <summary>The earliest tick of the next search.</summary>
     public uint SearchTick { get; set; }
 
+    /// <summary>Whether a message for a player has had its one offer to the region of its address.</summary>
+    public bool WasOffered { get; set; }
+
     /// <summary>Whether its last attempt was in vain, for another reason than a recipient that is busy.</summary>
     public bool IsStuck { get; set; }
 

@@ -60,8 +60,9 @@ internal sealed class Timers : RecordList<GameTimer>
             return;
 
         var attached = CollectionsMarshal.GetValueRefOrAddDefault(_byRecipient, carrier, out _) ??= [];
-        _ = change > 0 ? attached.Add(id) : attached.Remove(id);
-        if (attached.Count == 0)
+        if (change > 0)
+            attached.Add(id);
+        else if (attached.Remove(id) && attached.Count == 0)
             _byRecipient.Remove(carrier);
     }
 }

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
@@ -22,8 +24,8 @@ internal sealed partial class Transaction
         if (_timers.Count > 0 || _trigger.Timer == default)
             AwaitTimerRoom(message, name);
 
-        var isLate = !message.To.Id.IsPlayer && _region.IsDeparting(new BodyId(message.To.Id.Value));
-        _timers.Add(new GameTimer(message, Math.Max(dueAt, Now)) { IsDetached = isLate });
+        var isDeparting = !message.To.Id.IsPlayer && _region.IsDeparting(new BodyId(message.To.Id.Value));
+        _timers.Add(new GameTimer(message, Math.Max(dueAt, Now)) { IsDetached = isDeparting });
     }
 
     private void AwaitTimerRoom(in Message message, string name)
@@ -51,9 +53,13 @@ internal sealed partial class Transaction
     }
 
     // A hand may carry an entity anywhere. The region in which it is released collects them.
-    private void DepositTimersOf(BodyId grabbed)
+    private void DepositTimersOfHands()
     {
-        foreach (var timer in _region.Bodiless.Timers.AttachedTo(grabbed))
-            _region.Bodiless.Put(new Parcel(timer, ParcelCause.Absence, PostedExpiry + Math.Max(0, timer.DueAt - Now)));
+        Span<byte> buffer = stackalloc byte[HeldEntity.PlayerBytes];
+        foreach (var hand in (ReadOnlySpan<Hand>)[Hand.Left, Hand.Right])
+        {
+            foreach (var timer in _region.Bodiless.Timers.AttachedTo(HeldEntity.In(_components.Block, hand, buffer).Id))
+                _region.Bodiless.Put(new Parcel(timer, ParcelCause.Absence, PostedExpiry + Math.Max(0, timer.DueAt - Now)));
+        }
     }
 }

@@ -291,10 +291,9 @@ internal sealed partial class Transaction(
             Loot.PutDown(_region, _putDown[i], LootPlace(), dropsMax: EffectsMax - i);
         CommitContents();
         if (_grabbed is { } grabbed && !_isReleased)
-        {
             _region.Entities.Remove(grabbed);
-            DepositTimersOf(grabbed);
-        }
+        if (_player is not null && (_grabbed is not null || _timers.Count > 0))
+            DepositTimersOfHands();
 
         var hasEffects = _effects != default;
         if (_player is not null)

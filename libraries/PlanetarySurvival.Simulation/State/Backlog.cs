@@ -8,11 +8,11 @@ internal sealed class Backlog(ServerWorld world)
 {
     private readonly float[] _late = new float[256];
 
-    public Filling Timers { get; private set; }
+    public Occupancy Timers { get; private set; }
 
-    public Filling Messages { get; private set; }
+    public Occupancy Messages { get; private set; }
 
-    public Filling NamedEntities { get; private set; }
+    public Occupancy NamedEntities { get; private set; }
 
     /// <summary>By the number of the game's message, how long the oldest has been stuck. Orders and returned items count as 0.</summary>
     public float[] LateSeconds { get; } = new float[256];
@@ -22,18 +22,22 @@ internal sealed class Backlog(ServerWorld world)
         if (world.Game is null || world.Tick % ProtocolLimits.TickRate != 0)
             return;
 
-        Filling timers = default, messages = default, named = default;
+        Occupancy timers = default, messages = default, named = default;
         Array.Clear(_late);
         foreach (var region in world.Regions)
         {
             timers = timers.With(region.Bodiless.Timers.Count, Messaging.Timers.CountMax);
             messages = messages.With(region.Bodiless.Messages.Count, PendingMessages.CountMax);
+
+            // Named entities are in the eight regions that meet at the planet's centre.
             if (region.Id.Around(0).DistanceMetres(default) < 1)
                 named = named.With(region.Entities.Game.Count, RegionEntities.CountMax);
             NoteLate(region.Bodiless);
         }
 
-        (Timers, Messages, NamedEntities) = (timers, messages, named);
+        Timers = timers;
+        Messages = messages;
+        NamedEntities = named;
         _late.CopyTo(LateSeconds, 0);
     }
 
@@ -56,7 +60,7 @@ internal sealed class Backlog(ServerWorld world)
 }
 
 /// <summary>How many of something a server's regions hold, and the share of its limit that the fullest region uses.</summary>
-internal readonly record struct Filling(int Count, float Share)
+internal readonly record struct Occupancy(int Count, float Share)
 {
-    public Filling With(int count, int limit) => new(Count + count, Math.Max(Share, (float)count / limit));
+    public Occupancy With(int count, int limit) => new(Count + count, Math.Max(Share, (float)count / limit));
 }

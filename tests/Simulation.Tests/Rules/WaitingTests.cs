@@ -133,6 +133,26 @@ public sealed class WaitingTests
     }
 
     [Fact]
+    public void A_timer_that_is_set_for_an_entity_in_a_hand_waits_for_its_release()
+    {
+        var rig = new GameRig(Define(c =>
+        {
+            if (c.HeldType(Hand.Right) is null)
+                c.Post(EntityAddress.Of(c.SpawnHeld("ball", Hand.Right), c.Self.Place), new Ring(), at: c.Now + 1000);
+            else
+                c.Release(Hand.Right, default);
+        }));
+        var player = rig.Join(Meadow);
+
+        player.Perform(new Act());
+        rig.Run(20 * Second);
+        player.Perform(new Act());
+        rig.Run(Second);
+
+        Assert.Equal(1, Rung(rig));
+    }
+
+    [Fact]
     public void A_fuse_is_on_time_where_7500_parcels_wait_and_each_reaches_its_player()
     {
         var game = Define(c => c.Post(Bell, new Ring(), at: c.Now + 3000));

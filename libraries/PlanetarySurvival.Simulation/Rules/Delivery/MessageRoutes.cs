@@ -55,7 +55,7 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
             return;
 
         if (delivery != DeliveryResult.NotHere)
-            Change(region, pending, message.Travels && !message.IsReturning ? Waiting(region, message) : message);
+            Wait(region, pending);
         else if (message.IsReturning)
             Transfer(region, pending, world.Destinations.Reach(message.Home, region), message.Home);
         else if (message is { Travels: true, To.Id.IsPlayer: true })
@@ -106,10 +106,11 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
             : waiting;
     }
 
-    private static void Change(OwnedRegion region, PendingMessage pending, in Message message)
+    private static void Wait(OwnedRegion region, PendingMessage pending)
     {
-        if (message != pending.Message)
-            region.Bodiless.Put(pending.With(message));
+        if (pending.Message is { Travels: true, IsReturning: false } && Waiting(region, pending.Message) is var waiting &&
+            waiting != pending.Message)
+            region.Bodiless.Put(pending.With(waiting));
     }
 
     // No region is activated for a player's sake. Wherever the player is or will be, that region collects the parcel.
@@ -118,8 +119,8 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         ref readonly var message = ref pending.Message;
         var isOffered = age < Second && (surroundings.TryFind(message.To.Id, out var found)
             ? Transfer(region, pending, world.Map.RegionAround(found.Region), null)
-            : pending.SearchTick == 0 && Transfer(region, pending, world.Map.RegionAt(message.To.Place), message.To.Place));
-        pending.SearchTick = world.Tick;
+            : !pending.WasOffered && Transfer(region, pending, world.Map.RegionAt(message.To.Place), message.To.Place));
+        pending.WasOffered = true;
         if (!isOffered)
             TryDeposit(region, message, ParcelCause.Absence, message.ExpiresAt);
     }
@@ -134,9 +135,9 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         else if (!message.Travels || (message.Phase == MessagePhase.Searching && region.Id.Contains(place)))
             Search(region, pending, age);
         else if (region.Id.Contains(place))
-            Change(region, pending, message.In(MessagePhase.Searching) with { Place = place });
+            region.Bodiless.Put(pending.With(message.In(MessagePhase.Searching) with { Place = place }));
         else if (message.Phase != MessagePhase.Travelling)
-            Change(region, pending, message.In(MessagePhase.Travelling));
+            region.Bodiless.Put(pending.With(message.In(MessagePhase.Travelling)));
         else
             Transfer(region, pending, world.Destinations.Reach(place, region), place);
     }

@@ -23,12 +23,12 @@ internal sealed class ParcelPoll(ServerWorld world)
     private const uint KeptTicks = 60 * ProtocolLimits.TickRate;
 
     private bool _isInFlight;
-    private bool _wasFruitful;
+    private bool _hasFoundParcels;
     private uint _askedTick;
 
     public void Step()
     {
-        var pause = world.Players.Count > 0 || _wasFruitful ? TicksPerPoll : TicksPerQuietPoll;
+        var pause = world.Players.Count > 0 || _hasFoundParcels ? TicksPerPoll : TicksPerQuietPoll;
         if (world.Game is not { } game || _isInFlight || world.Tick - _askedTick < pause)
             return;
 
@@ -52,7 +52,7 @@ internal sealed class ParcelPoll(ServerWorld world)
     public void Collected(ParcelsCollected answer)
     {
         _isInFlight = false;
-        _wasFruitful = answer.Rows?.Count > 0;
+        _hasFoundParcels = answer.Rows?.Count > 0;
         foreach (var collector in answer.Request.Regions)
         {
             if (world.Region(collector.Region) is not { IsAuthoritative: true } region || region.Epoch != collector.Epoch)
