@@ -28,6 +28,10 @@ settings: {}
 # True for a standby cluster, which runs its database nodes but no game servers, coordinators or gateways. Requires scaling.provider: keda.
 standby: false
 
+# An update of the coordinators or the database is refused while one of their pods is not ready. To mend such pods by an update, name them here,
+# such as [cockroachdb-0].
+mend: []
+
 # The AppHost sets these two. services: the application's own projects, each of which gets an API key and may call the gateway.
 services: []
 # Whether the mesh was given a connection string in place of the chart's database or Redis. It is in the secret supplied-settings.

@@ -11,6 +11,7 @@ allowPlaceholders: flag
 pullSecrets: [text]
 settings: &texts { "*": text }
 standby: flag
+mend: [name]
 services: [name]
 external: { world: flag, cache: flag }
 front:
