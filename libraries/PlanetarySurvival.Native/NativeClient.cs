@@ -14,7 +14,8 @@ internal sealed partial class NativeClient : IDisposable
     private const int ManifestBytesMax = 16 * 1024 * 1024;
     private const int UnreadEventsMax = 16_384;
     private const double DisplaySecondsMax = 1e11;
-    private const Option AllOptions = Option.HostHttp | Option.Relay | Option.NoTerrain | Option.Counterclockwise | Option.Standalone;
+    private const Option AllOptions =
+        Option.PlainHttp | Option.HostHttp | Option.Relay | Option.NoTerrain | Option.Counterclockwise | Option.Standalone;
     private const ButtonKind AllButtons = ButtonKind.Jump | ButtonKind.Run | ButtonKind.Gather | ButtonKind.Jetpack;
 
     private readonly EventQueue _events = new();
@@ -53,11 +54,13 @@ internal sealed partial class NativeClient : IDisposable
         var gateway = new Pointer<byte>(options.Gateway).Text("gateway").Trim();
         if (!Uri.TryCreate(gateway, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
             throw new ArgumentException($"gateway must be an address such as http://127.0.0.1:8080, but is '{gateway}'.");
+        if (PlainHttp.IsPublic(address) && !_options.HasFlag(Option.PlainHttp))
+            throw new ArgumentException(PlainHttp.Refusal(address, "set PS_OPTION_PLAIN_HTTP (in Unity, Option.PlainHttp)"));
 
         var isHostHttp = _options.HasFlag(Option.HostHttp);
         SodiumCryptography.Install();
         Http = new HostHttp(_events);
-        Account = new NativeAccount(new GatewayClient(address, isHostHttp ? Http : CreateHandler(address)), _events, EndPlay);
+        Account = new NativeAccount(GatewayClient.CreateWithPlainHttp(address, isHostHttp ? Http : CreateHandler(address)), _events, EndPlay);
         Meshes = new NativeMeshes(_events, _axes, _options.HasFlag(Option.Counterclockwise));
     }
 

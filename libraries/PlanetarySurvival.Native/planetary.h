@@ -59,8 +59,9 @@ enum {
     PS_OPTION_RELAY = 2,            /* game traffic goes through the gateway */
     PS_OPTION_NO_TERRAIN = 4,       /* no meshes are built */
     PS_OPTION_COUNTERCLOCKWISE = 8, /* the winding of front faces; by default it is clockwise, as in Unity and Godot */
-    PS_OPTION_STANDALONE = 16       /* for a standalone headset: coarser distant terrain, whose view ends where an eye would see more
+    PS_OPTION_STANDALONE = 16,      /* for a standalone headset: coarser distant terrain, whose view ends where an eye would see more
                                        than 60 meshes or 200,000 triangles. Distances of 0 are then 25 and 1,000 m. */
+    PS_OPTION_PLAIN_HTTP = 32       /* accepts a public http:// gateway, although anyone on the way can read passwords and tickets */
 };
 
 typedef struct ps_options {

@@ -18,6 +18,9 @@ internal sealed class Game : IDisposable
     // Floats lose precision far from the origin. Only a long teleport moves it, because the page may draw one wrong frame then.
     private const double OriginMetresMax = 500;
 
+    // A hidden tab or headset session sends no frames, and so no release of the stick.
+    private static readonly TimeSpan ControlsHoldFor = TimeSpan.FromSeconds(2);
+
     private readonly GameBuilds _builds;
     private readonly PlayerLogin _player;
     private readonly ConditionedSocket _link = new(new UdpSocket(), new(), Random.Shared.Next(), TimeProvider.System.GetTimestamp());
@@ -30,6 +33,7 @@ internal sealed class Game : IDisposable
     private readonly Dictionary<uint, string> _actionNames = [];
     private int _lastMeshId;
     private Controls? _controls;
+    private long _controlsAt;
     private Aim? _aim;
     private EntityId _target;
     private GameView _game;
@@ -124,6 +128,7 @@ internal sealed class Game : IDisposable
             {
                 case Controls controls:
                     _controls = controls;
+                    _controlsAt = TimeProvider.System.GetTimestamp();
                     break;
                 case ActionRequest { Kind: PlayerActionKind.Store, Size: 0 } open:
                     _actionNames[Actions.Do(_client, open, _aim)] = "Open";
@@ -199,7 +204,9 @@ internal sealed class Game : IDisposable
         {
             var rotation = controls.PlayArea.Rotation;
             var (yaw, pitch) = _client.Heading(Vector3.Transform(Vector3.UnitZ, rotation * controls.Head.Rotation));
-            var input = new PlayerInput(controls.Right, controls.Forward, yaw, pitch, controls.Buttons);
+            var input = TimeProvider.System.GetElapsedTime(_controlsAt) < ControlsHoldFor
+                ? new PlayerInput(controls.Right, controls.Forward, yaw, pitch, controls.Buttons)
+                : new PlayerInput(0, 0, yaw, pitch, default);
             var time = TimeSpan.FromMilliseconds(Math.Clamp(controls.Milliseconds, 0, 1e14));
             if (controls.Recentres != before?.Recentres)
                 _client.ResetPlayArea();

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Client;
+
 namespace PlanetarySurvival.Play;
 
 /// <summary>The command line.</summary>
@@ -6,11 +8,13 @@ namespace PlanetarySurvival.Play;
 /// <param name="Builds">See <see cref="GameBuilds"/>.</param>
 internal sealed record PlayArguments(Uri Gateway, ushort Port, string? Builds)
 {
+    private const string AllowHttp = "--allow-http";
+
     /// <summary>Returns null after it has printed what is wrong.</summary>
     public static PlayArguments? Read(string[] args)
     {
         var read = new PlayArguments(new Uri("http://127.0.0.1:8080"), Port: 8090, Builds: null);
-        foreach (var option in args.Chunk(2))
+        foreach (var option in args.Where(word => word != AllowHttp).Chunk(2))
         {
             read = option switch
             {
@@ -24,10 +28,14 @@ internal sealed record PlayArguments(Uri Gateway, ushort Port, string? Builds)
                 continue;
 
             Console.Error.WriteLine($"'{string.Join(' ', option)}' is invalid. The options are --gateway with an http or https URL, "
-                + "--port with 1 to 65535, and --builds with an existing folder.");
+                + "--port with 1 to 65535, --builds with an existing folder, and --allow-http.");
             return null;
         }
 
-        return read;
+        if (args.Contains(AllowHttp) || !PlainHttp.IsPublic(read.Gateway))
+            return read;
+
+        Console.Error.WriteLine(PlainHttp.Refusal(read.Gateway, $"pass {AllowHttp}"));
+        return null;
     }
 }

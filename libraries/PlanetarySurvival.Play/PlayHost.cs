@@ -16,7 +16,7 @@ public static class PlayHost
         if (PlayArguments.Read(args) is not { } arguments)
             return 2;
 
-        using var gateway = new GatewayClient(arguments.Gateway);
+        using var gateway = GatewayClient.CreateWithPlainHttp(arguments.Gateway);
         Wire.WarmUp(gateway);
         await GameClient.WarmUpAsync();
 

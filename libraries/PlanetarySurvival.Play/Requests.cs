@@ -22,7 +22,8 @@ internal record Request;
 internal sealed record Login(string Name, string Password, int DetailMetres, int ViewMetres) : Request;
 
 /// <summary>
-/// The controls, which hold until the next ones and are answered with a frame. Of the play area only the rotation counts. Head, hands and the aim (along z) are
+/// The controls, which hold until the next ones, for at most 2 s, and are answered with a frame.
+/// Of the play area only the rotation counts. Head, hands and the aim (along z) are
 /// relative to the play area. <c>Milliseconds</c> is the page's frame time, and <c>Recentres</c> counts the headset's recentres.
 /// </summary>
 internal sealed record Controls(

@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Text;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Crowds;
+using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.ServiceDefaults;
@@ -23,6 +24,7 @@ var gateway = new Option<Uri>("--gateway")
         return null!;
     },
 };
+var allowHttp = new Option<bool>("--allow-http") { Description = "Accepts a public http:// gateway, which anyone on the way can read." };
 var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
 var light = Number("--light", 0, 0, CrowdOptions.CountMax, "Number of additional light bots, which load the servers but neither see others nor predict.");
 var sprint = new Option<bool>("--sprint") { Description = "Light bots run tight laps around the pole, and cross a region boundary every second or two." };
@@ -70,6 +72,13 @@ var blackout = new Option<Blackouts?>("--blackout")
     CustomParser = result => Parsed<Blackouts?>(result, text => Blackouts.Parse(text)),
 };
 
+gateway.Validators.Add(result =>
+{
+    if (Uri.TryCreate(result.Tokens.SingleOrDefault()?.Value, UriKind.Absolute, out var address) && PlainHttp.IsPublic(address) &&
+        !result.GetValue(allowHttp))
+        result.AddError(PlainHttp.Refusal(address, $"pass {allowHttp.Name}"));
+});
+
 prefix.Validators.Add(result =>
 {
     if (result.GetValueOrDefault<string>() is not { Length: > 0 and <= CrowdOptions.PrefixLengthMax })
@@ -84,8 +93,8 @@ game.Validators.Add(result =>
 
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
-    gateway, count, light, sprint, gather, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss,
-    delay, jitter, reorder, duplicate, bandwidth, uplink, downlink, queue, pathChange, stall, blackout,
+    gateway, allowHttp, count, light, sprint, gather, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network,
+    loss, delay, jitter, reorder, duplicate, bandwidth, uplink, downlink, queue, pathChange, stall, blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {

@@ -32,6 +32,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         {
             partner.Behaviour = _ => default;
             await OperateAsync();
+            await HideAsync(partner);
             await TradeAsync(partner);
             await ChatAsync(partner);
             await BlockAsync();
@@ -80,6 +81,29 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await Expect(_page.Locator("#lines")).ToContainTextAsync("Fetch: gained");
         await PressAsync("e", "Dismantle: gained");
         await Expect(_page.Locator("#structure")).ToBeHiddenAsync();
+    }
+
+    /// <summary>A hidden page sends no controls, and so no release of a key.</summary>
+    private async Task HideAsync(Walker partner)
+    {
+        await partner.UntilAsync(client => client.Others.Length == 1, "sees the player");
+        var ground = Height();
+        await _page.Keyboard.DownAsync("Space");
+        await Wait.UntilAsync(() => Height() > ground + 0.3f, "the player jumps");
+        await _page.EvaluateAsync("""
+            { const send = WebSocket.prototype.send, held = [];
+              WebSocket.prototype.send = function (text) { held.push([this, text]); };
+              window.show = () => { WebSocket.prototype.send = send; held.forEach(([socket, text]) => socket.send(text)); };
+              0 }
+            """);
+
+        var lastJump = Ticks();
+        await Wait.UntilAsync(() => Ticks() - (lastJump = Height() > ground + 0.1f ? Ticks() : lastJump) > 90, "the player stays down");
+        await _page.Keyboard.UpAsync("Space");
+        await _page.EvaluateAsync("show()");
+
+        float Height() => partner.Read(client => client.Others[0].Body.Position.Y);
+        long Ticks() => partner.Read(client => client.Statistics.InputsSafe);
     }
 
     private async Task TradeAsync(Walker partner)

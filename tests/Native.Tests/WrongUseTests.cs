@@ -145,6 +145,7 @@ public sealed unsafe class WrongUseTests
 
     [Theory]
     [InlineData("localhost:8080", null, 60, "gateway must be an address such as")]
+    [InlineData("http://203.0.113.7", null, 60, "PS_OPTION_PLAIN_HTTP")]
     [InlineData("http://127.0.0.1:1", null, 5, "25 to 200 m")]
     [InlineData("http://127.0.0.1:1", "", 60, "ops game export")]
     [InlineData("http://127.0.0.1:1", "game/Survival.manifest.json", 60, "must be the text of the file")]

@@ -32,12 +32,18 @@ public sealed partial class GatewayClient : IDisposable
     private readonly HttpClient _contentHttp;
 
     /// <summary>Creates a client for the gateway at an address such as <c>http://127.0.0.1:8080</c>.</summary>
-    /// <param name="address">An absolute http or https address. Its path is kept as a prefix.</param>
+    /// <param name="address">An https address, or an http address on this machine or a private network. Its path is kept as a prefix.</param>
     /// <param name="handler">The HTTP handler; by default a pooled <see cref="SocketsHttpHandler"/>.</param>
-    public GatewayClient(Uri address, HttpMessageHandler? handler = null)
+    public GatewayClient(Uri address, HttpMessageHandler? handler = null) : this(address, handler, allowsPlainHttp: false)
+    {
+    }
+
+    private GatewayClient(Uri address, HttpMessageHandler? handler, bool allowsPlainHttp)
     {
         if (!address.IsAbsoluteUri || (address.Scheme != Uri.UriSchemeHttp && address.Scheme != Uri.UriSchemeHttps))
             throw new ArgumentException($"The gateway's address '{address}' is not an absolute http or https address.", nameof(address));
+        if (!allowsPlainHttp && PlainHttp.IsPublic(address))
+            throw new ArgumentException(PlainHttp.Refusal(address, $"call GatewayClient.{nameof(CreateWithPlainHttp)}"), nameof(address));
 
         Address = address;
         _handler = handler ?? GatewayTransport.CreateHandler(address);
@@ -57,6 +63,10 @@ public sealed partial class GatewayClient : IDisposable
 
     /// <summary>The proof of the last sign-in.</summary>
     internal ProofFields? UsedProof { get; private set; }
+
+    /// <summary>As the constructor, but accepts a public http address too. Anyone on the way can then read passwords and tickets.</summary>
+    public static GatewayClient CreateWithPlainHttp(Uri address, HttpMessageHandler? handler = null) =>
+        new(address, handler, allowsPlainHttp: true);
 
     /// <summary>Creates an account. Returns false if the name is already taken.</summary>
     public async Task<bool> CreateAccountAsync(string name, string password, CancellationToken cancellation = default)

@@ -59,7 +59,7 @@ public sealed class Crowd
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var quit = PosixSignalRegistration.Create(PosixSignal.SIGQUIT, Stop); // Ctrl+Break, with which Aspire stops a program on Windows
-        using var gateway = new GatewayClient(options.Gateway);
+        using var gateway = GatewayClient.CreateWithPlainHttp(options.Gateway);
 
         // On first use the JIT would block the thread that steps all bots, on a busy machine for longer than a session survives.
         WarmUp.Compile(typeof(Crowd).Assembly);

@@ -34,6 +34,9 @@ namespace PlanetarySurvival.Engine
         NoTerrain = 4,
         Counterclockwise = 8,
         Standalone = 16,
+
+        /// <summary>Accepts a public http:// gateway, although anyone on the way can read passwords and tickets.</summary>
+        PlainHttp = 32,
     }
 
     /// <summary>Who vouches for a player.</summary>
