@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Web;
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Storage;
@@ -25,7 +26,7 @@ internal sealed class CockroachBackup(Database world, string place, string passp
     {
         await using var connection = await world.Server.OpenAsync(cancellation);
         var names = await connection.ReadRowsAsync(
-            $"SHOW BACKUPS IN {Text(place)}", [], row => row.GetString(0).TrimStart('/'), cancellation);
+            $"SHOW BACKUPS IN {Text(WithPathStyle(place))}", [], row => row.GetString(0).TrimStart('/'), cancellation);
         return [.. names.Order(StringComparer.Ordinal)];
     }
 
@@ -106,12 +107,20 @@ internal sealed class CockroachBackup(Database world, string place, string passp
         $"SELECT max(end_time) FROM [SHOW BACKUP FROM {From(name)} WITH {Encryption}]{(until is { } time ? $" WHERE end_time <= '{time:u}'" : "")}";
 
     internal string MakeSql(DateTimeOffset asOf, bool incremental = false) =>
-        $"BACKUP DATABASE \"{world.Name}\" INTO {(incremental ? From(name: null) : Text(place))} {AsOf(asOf)} WITH {Encryption}";
+        $"BACKUP DATABASE \"{world.Name}\" INTO {(incremental ? From(name: null) : Text(WithPathStyle(place)))} " +
+        $"{AsOf(asOf)} WITH {Encryption}";
 
     internal string RestoreSql(string? name, string newName, DateTimeOffset? asOf = null) =>
         $"RESTORE DATABASE \"{world.Name}\" FROM {From(name)} {(asOf is { } time ? $"{AsOf(time)} " : "")}WITH {Encryption}, new_db_name = {Text(newName)}";
 
-    private string From(string? name) => $"{(name is null ? "LATEST" : Text(name))} IN {Text(place)}";
+    /// <summary>CockroachDB would call BUCKET.HOST, which does not resolve for a self-hosted store.</summary>
+    private static string WithPathStyle(string place) =>
+        HttpUtility.ParseQueryString(place.Split('?', 2).ElementAtOrDefault(1) ?? "") is var query &&
+        query["AWS_ENDPOINT"] is not null && query["AWS_USE_PATH_STYLE"] is null
+            ? $"{place}&AWS_USE_PATH_STYLE=true"
+            : place;
+
+    private string From(string? name) => $"{(name is null ? "LATEST" : Text(name))} IN {Text(WithPathStyle(place))}";
 
     private static string Text(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -25,6 +25,18 @@ public sealed class CockroachBackupTests
         $"RESTORE DATABASE \"world\" FROM {chosen} IN 's3://b/p?AUTH=implicit' WITH encryption_passphrase = 'it''s', new_db_name = 'drill'",
         _backup.RestoreSql(name, "drill"));
 
+    [Theory]
+    [InlineData("s3://b/p?AWS_ENDPOINT=http://store:8333", "&AWS_USE_PATH_STYLE=true")]
+    [InlineData("s3://b/p?AWS_ENDPOINT=http://store:8333&AWS_USE_PATH_STYLE=false", "")]
+    public void A_self_hosted_store_is_addressed_by_path_unless_the_query_says_otherwise(string place, string added)
+    {
+        var backup = new CockroachBackup(new Database(new NpgsqlConnectionStringBuilder("Host=db;Database=world")), place, "key");
+
+        Assert.All(
+            [backup.MakeSql(default), backup.MakeSql(default, incremental: true), backup.RestoreSql(name: null, "drill")],
+            sql => Assert.Contains($"'{place}{added}'", sql, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void A_time_after_the_name_leaves_out_later_increments()
     {

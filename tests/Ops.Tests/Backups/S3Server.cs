@@ -26,6 +26,9 @@ internal sealed class S3Server : IAsyncDisposable
 
     public string Address { get; }
 
+    /// <summary>If set, requests that are not signed for it are refused. S3 sends a 301, after which the SDK would call Amazon.</summary>
+    public string? Region { get; set; }
+
     /// <summary>The session token of the last request.</summary>
     public string? SessionToken { get; private set; }
 
@@ -55,6 +58,14 @@ internal sealed class S3Server : IAsyncDisposable
 
             using var body = new MemoryStream();
             await context.Request.InputStream.CopyToAsync(body);
+            if (Region is not null && context.Request.Headers["Authorization"]?.Contains($"/{Region}/s3/", StringComparison.Ordinal) != true)
+            {
+                context.Response.StatusCode = (int)HttpStatusCode.Forbidden;
+                context.Response.Headers["x-amz-bucket-region"] = Region;
+                context.Response.Close();
+                continue;
+            }
+
             var answer = Answer(context.Request, body.ToArray());
             context.Response.StatusCode = (int)(answer is null ? HttpStatusCode.NotFound : HttpStatusCode.OK);
             context.Response.Headers["ETag"] = "\"an-etag\"";
