@@ -74,7 +74,7 @@ public static class PlanetaryMeshExtensions
     /// <c>MESH_APIKEY</c>, and service discovery resolves <c>http://mesh</c>. A project is also published with the mesh.
     /// </summary>
     public static IResourceBuilder<T> WithReference<T>(
-        this IResourceBuilder<T> service, IResourceBuilder<PlanetaryMeshResource> mesh, MeshRole role = MeshRole.Operator)
+        this IResourceBuilder<T> service, IResourceBuilder<PlanetaryMeshResource> mesh, MeshRole role = MeshRole.Service)
         where T : IResourceWithEnvironment
     {
         var (name, gateway) = (service.Resource.Name.ToLowerInvariant(), mesh.Resource.Gateway);

@@ -32,7 +32,7 @@ internal static class StudioProjects
             var mesh = builder.AddPlanetaryMesh<Projects.Server, Projects.Coordinator, Projects.Gateway>("mesh", database: sql);
             mesh.WithPlay<Projects.Play>().WithReload();
             builder.AddProject<Projects.Shop>("shop").WithHttpEndpoint(int.Parse(builder.Configuration["shop-port"]!))
-                .WithReference(mesh).WaitFor(mesh);
+                .WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
             builder.Build().Run();
             return 0;
             """);
