@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using PlanetarySurvival.Client;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
@@ -48,6 +49,13 @@ internal sealed class MeshApi : IDisposable
         Recursive = true,
     };
 
+    /// <summary>What <see cref="Protected"/> reads.</summary>
+    public static readonly Option<bool> AllowHttp = new("--allow-http")
+    {
+        Description = "Accepts a public http:// address, although anyone on the way can read the key.",
+        Recursive = true,
+    };
+
     private readonly HttpClient _http = new() { MaxResponseContentBufferSize = AnswerBytesMax, Timeout = AnswerTimeMax };
     private readonly string _program;
     private readonly string _credentials;
@@ -64,10 +72,10 @@ internal sealed class MeshApi : IDisposable
     }
 
     /// <summary>What <see cref="OfGateway"/> reads.</summary>
-    public static Option[] GatewayOptions { get; } = [Gateway, Token];
+    public static Option[] GatewayOptions { get; } = [Gateway, Token, AllowHttp];
 
     /// <summary>What <see cref="OfCoordinators"/> reads.</summary>
-    public static Option[] CoordinatorOptions { get; } = [Gateway, Token, Coordinator, Secret];
+    public static Option[] CoordinatorOptions { get; } = [Gateway, Token, Coordinator, Secret, AllowHttp];
 
     /// <summary>The gateway that the command line names, or else that of the local run.</summary>
     public static Uri AddressOfGateway(ParseResult parsed) => parsed.GetValue(Gateway) ?? LocalRun.Find(parsed)?.Gateway ?? new Uri(DefaultGateway);
@@ -76,18 +84,29 @@ internal sealed class MeshApi : IDisposable
     public static MeshApi OfGateway(ParseResult parsed) => AtGateway(parsed, "/v1/");
 
     /// <summary>What the coordinators say, under <c>/v1/mesh/</c>. Any of them will do, since it asks the leader.</summary>
-    public static MeshApi OfCoordinators(ParseResult parsed) => parsed.GetValue(Coordinator) is { } coordinator
-        ? new MeshApi(
-            "coordinator", new Uri(coordinator, "/v1/mesh/"), $"the mesh secret: pass it with --secret or in {SecretVariable}",
-            parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable) ??
-            (coordinator.IsLoopback ? LocalRun.Find(parsed)?.MeshSecret : null))
-        : AtGateway(parsed, "/coordinator/v1/mesh/");
+    public static MeshApi OfCoordinators(ParseResult parsed, TimeSpan? answerTimeMax = null)
+    {
+        var api = parsed.GetValue(Coordinator) is { } coordinator
+            ? new MeshApi(
+                "coordinator", new Uri(Protected(coordinator, parsed), "/v1/mesh/"),
+                $"the mesh secret: pass it with --secret or in {SecretVariable}",
+                parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable) ??
+                (coordinator.IsLoopback ? LocalRun.Find(parsed)?.MeshSecret : null))
+            : AtGateway(parsed, "/coordinator/v1/mesh/");
+        api._http.Timeout = answerTimeMax ?? AnswerTimeMax;
+        return api;
+    }
 
     /// <summary>Whether <see cref="OfCoordinators"/> goes through the gateway.</summary>
     public static bool UsesGateway(ParseResult parsed) => parsed.GetValue(Coordinator) is null;
 
     /// <summary>Whether the command line names a gateway or coordinator on another machine.</summary>
     public static bool IsRemote(ParseResult parsed) => (parsed.GetValue(Coordinator) ?? parsed.GetValue(Gateway)) is { IsLoopback: false };
+
+    /// <summary>Returns an address to which credentials may be sent, and refuses any other.</summary>
+    public static Uri Protected(Uri address, ParseResult parsed) => parsed.GetValue(AllowHttp) || !PlainHttp.IsPublic(address)
+        ? address
+        : throw new CommandException(ExitCode.Usage, PlainHttp.Refusal(address, $"pass {AllowHttp.Name}"));
 
     /// <summary>What is shown at a path.</summary>
     public Task<T> ReadAsync<T>(string path, JsonTypeInfo<T> shape, CancellationToken cancellation) =>
@@ -115,7 +134,7 @@ internal sealed class MeshApi : IDisposable
 
     private static MeshApi AtGateway(ParseResult parsed, string path)
     {
-        var address = AddressOfGateway(parsed);
+        var address = Protected(AddressOfGateway(parsed), parsed);
         var local = LocalRun.Find(parsed, run => address.IsLoopback && address.Port == run.Gateway.Port);
         var localKey = local is null ? null : ApiKey.OfLocalRun(local.MeshSecret).Text;
         return new MeshApi(
@@ -146,7 +165,7 @@ internal sealed class MeshApi : IDisposable
         catch (OperationCanceledException problem) when (!cancellation.IsCancellationRequested)
         {
             throw new CommandException(
-                ExitCode.Unreachable, $"The {_program} at {_address} did not respond within {AnswerTimeMax.TotalSeconds:0} s.", problem);
+                ExitCode.Unreachable, $"The {_program} at {_address} did not respond within {_http.Timeout.TotalSeconds:0} s.", problem);
         }
     }
 

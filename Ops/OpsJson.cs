@@ -26,6 +26,8 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(Clocks))]
 [JsonSerializable(typeof(IReadOnlyList<Part>))]
 [JsonSerializable(typeof(IReadOnlyList<Forfeit>))]
+[JsonSerializable(typeof(StandbyState))]
+[JsonSerializable(typeof(Takeover))]
 [JsonSerializable(typeof(CapacityPlan))]
 [JsonSerializable(typeof(TopReport))]
 [JsonSerializable(typeof(IReadOnlyList<Alert>))]

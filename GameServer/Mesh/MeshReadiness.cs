@@ -23,6 +23,8 @@ internal sealed class MeshReadiness(
             return "This server is draining.";
         if (trials.Problem is { } problem)
             return $"This server is warming up and has not registered yet: {problem}.";
+        if (mesh.IsStandingBy)
+            return null;
         if (!mesh.IsRegistered)
             return "This server has not registered with a coordinator yet.";
         if (mesh.BuildProblem is { } evidence)

@@ -31,14 +31,16 @@ internal partial class ServerNode
             region.OwnerIncarnation == simulation.World.Incarnation || region.BackupIncarnation == simulation.World.Incarnation));
 
     /// <summary>The process was asked to stop.</summary>
-    public void Stop(long now)
+    public void Stop(long now) => Stop(now, (long)options.DrainingMax.TotalMicroseconds);
+
+    private void Stop(long now, long drainingMax)
     {
         if (Phase != NodePhase.Running)
             return;
 
         simulation.BeginStop(StopPhase.Draining);
         _hadRegions = simulation.Status.Regions.Count > 0;
-        _drainEnd = now + (long)options.DrainingMax.TotalMicroseconds;
+        _drainEnd = now + drainingMax;
         LogDraining(_departureLogger, simulation.Status.Regions.Count);
         Enter(NodePhase.Announcing, Math.Min(_drainEnd, now + AnnouncingMax));
     }

@@ -130,6 +130,8 @@ internal partial class ServerNode
     private void OnHeartbeat(CallCoordinator call, Wire.HeartbeatRequest request, Wire.HeartbeatReply? reply)
     {
         _knownMaps.Remove(request.Request, out var known);
+        if (reply?.Leadership is { Standby: true })
+            StandDown();
 
         // The refusal or silence of a follower says nothing about the leader.
         if (reply is not { Ok: true } && call.Coordinator != Coordinator)

@@ -21,6 +21,7 @@ internal partial class ServerNode(
     public static readonly TimeSpan CallDeadline = TimeSpan.FromMilliseconds(2700);
 
     private const long RetryAfter = 100_000;
+    private const long StandbyRememberedFor = 10_000_000;
 
     /// <summary>The search for a new leader passes over a coordinator that has just hung, for longer than an election takes.</summary>
     private const long AvoidedFor = 2_000_000;
@@ -38,7 +39,9 @@ internal partial class ServerNode(
     // The calls that are neither answered nor older than Patience.
     private readonly List<CallCoordinator> _awaited = [];
     private volatile Membership _membership;
+    private volatile bool _isStandby;
     private (int Coordinator, long Until) _avoided;
+    private long _standbyHeardAt = long.MinValue / 2;
     private long _registerAt;
     private long _releaseAt;
     private long _now;
@@ -50,6 +53,9 @@ internal partial class ServerNode(
 
     /// <summary>Whether a leader knows this incarnation. Any thread may read it.</summary>
     public bool IsRegistered => _membership == Membership.Registered;
+
+    /// <summary>Whether the coordinators have just said that the world belongs to another mesh. Any thread may read it.</summary>
+    public bool IsStandingBy => _membership == Membership.Registering && _isStandby;
 
     public bool IsRetired => _membership == Membership.Retired;
 
@@ -120,6 +126,9 @@ internal partial class ServerNode(
         if (_membership != Membership.Registering)
             return;
 
+        // One coordinator of a standby may be down or starting.
+        _standbyHeardAt = reply?.Leadership is { Standby: true } ? _now : _standbyHeardAt;
+        _isStandby = _now - _standbyHeardAt < StandbyRememberedFor;
         if (reply is { Ok: true })
         {
             _membership = Membership.Registered;
@@ -137,6 +146,17 @@ internal partial class ServerNode(
                 LogRefused(_logger, options.Coordinators[call.Coordinator], reply.Problem);
             TurnFrom(call.Coordinator, reply?.Leadership);
         }
+    }
+
+    /// <summary>Rule L9. All that this process holds is of a world that has gone on elsewhere, and its players must find that one.</summary>
+    private void StandDown()
+    {
+        if (!IsRegistered)
+            return;
+
+        _membership = Membership.Retired;
+        LogReplaced(_logger);
+        Stop(_now, drainingMax: 0);
     }
 
     private void Release()
@@ -201,6 +221,9 @@ internal partial class ServerNode(
         "Incarnation {Incarnation} was replaced or reported dead, so this process exits and must be restarted. " +
         "If this recurs, check that only one process is named {Server} and that each start has a new Mesh:Incarnation.")]
     private static partial void LogRetired(ILogger logger, Guid incarnation, string server);
+
+    [LoggerMessage(2137, LogLevel.Error, "Another mesh has taken the world over. This server exits, and stands by from its next start on.")]
+    private static partial void LogReplaced(ILogger logger);
 }
 
 /// <summary>What the coordinators make of this incarnation.</summary>

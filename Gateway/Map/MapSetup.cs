@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Gateway.Admission;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Map;
 
@@ -16,7 +17,8 @@ internal static class MapSetup
         builder.Services.AddSingleton<ClosureBoard>();
         builder.Services.AddSingleton<CallTimeouts>();
         builder.Services.AddHostedService<MeshPoller>();
-        builder.Services.AddHealthChecks().AddCheck<MapHealthCheck>("map").AddCheck<DatabaseReadiness>("database");
+        builder.Services.AddHealthChecks().AddCheck<MapHealthCheck>("map").AddCheck<DatabaseReadiness>("database")
+            .AddCheck<ActiveHealthCheck>(HealthSetup.ActiveCheck);
     }
 
     public static void MapMesh(this WebApplication app)

@@ -24,7 +24,7 @@ internal sealed class MeshBoard(int coordinators)
             var next = MeshSurvey.Combine(_current, _views);
 
             // Followers are polled less often than the leader, so after a failed poll only older maps may be left.
-            if (view is null && next.Revision < _current.Revision)
+            if (view is null && !next.IsStandby && next.Revision < _current.Revision)
                 next = next with { Revision = _current.Revision, Servers = _current.Servers, Regions = _current.Regions };
             Changed?.Invoke(next);
             _current = next;

@@ -35,6 +35,9 @@ internal sealed record MeshSnapshot
     /// <summary>No game server reaches the database, as the leader last said.</summary>
     public bool IsDatabaseOutage { get; init; }
 
+    /// <summary>The world belongs to another mesh, as the coordinators last said.</summary>
+    public bool IsStandby { get; init; }
+
     /// <summary>The servers that may act for players.</summary>
     public IEnumerable<MeshServer> ServersInService => Servers.Where(server => server.IsInService);
 

@@ -17,6 +17,11 @@ internal static class MeshSurvey
         if (answering.Length == 0)
             return before with { Leader = null, LeaderIndex = -1 };
 
+        // After a takeover, the coordinators take a moment until they have a map.
+        if (!answering.Any(view => view.Leads) &&
+            (answering.Any(view => view.Leadership.Standby) || (before.IsStandby && !answering.Any(view => view.Map?.Revision > 0))))
+            return new MeshSnapshot { IsStandby = true };
+
         // Of those who know the newest term, one that leads knows best; a follower may not have heard who won.
         var leadership = answering
             .OrderByDescending(view => view.Leadership.Term)

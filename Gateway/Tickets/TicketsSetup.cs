@@ -45,13 +45,20 @@ internal static class TicketsSetup
 
     private static async Task<IResult> IssueAsync(
         HttpContext context, ClaimsPrincipal user, TicketQueue queue, TicketOffice office, RelayDoor relays, RateLimits limits,
-        AccountStore accounts, QueuePasses passes, TimeProvider time, CancellationToken cancellation, bool relay = false, Guid? client = null,
-        long? resume = null, string? pass = null)
+        AccountStore accounts, QueuePasses passes, MeshBoard board, TimeProvider time, CancellationToken cancellation, bool relay = false,
+        Guid? client = null, long? resume = null, string? pass = null)
     {
         if (!PlayerTokens.TryRead(user, out var player, out var name))
             return Problems.Unauthorized("The token does not identify a player.");
         if (await limits.TakeAsync(player.ToString(), cancellation) is { } retryAfter)
             return Problems.TooMany(context, retryAfter);
+
+        // The client's next connection may find the active cluster.
+        if (board.Current.IsStandby)
+        {
+            context.Response.Headers.Connection = "close";
+            return Problems.ComeBack(context, ActiveHealthCheck.Problem, RetryAfterSeconds);
+        }
 
         var since = passes.Read(player, pass) ?? time.GetUtcNow();
 

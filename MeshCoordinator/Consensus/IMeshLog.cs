@@ -1,4 +1,5 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Voting;
 
 namespace PlanetarySurvival.MeshCoordinator.Consensus;
 
@@ -7,6 +8,9 @@ internal interface IMeshLog
 {
     /// <summary>The state after every entry that this coordinator has applied. Committed, but not necessarily the newest.</summary>
     MeshState Applied { get; }
+
+    /// <summary>The mesh and generation that this log belongs to; none until it is open.</summary>
+    MeshGroup Group { get; }
 
     /// <summary>Entries applied since the start of the process, those read back from disk included.</summary>
     long EntriesApplied { get; }

@@ -36,8 +36,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
     private volatile Confirmation? _confirmed;
 
     public RaftLog(
-        IOptions<RaftOptions> options, IOptions<MeshSecretOptions> secret, ICoordinatorPeers peers, IGenerations generations, TimeProvider time,
-        IHostApplicationLifetime program, ILoggerFactory loggers)
+        IOptions<RaftOptions> options, IOptions<MeshSecretOptions> secret, ICoordinatorPeers peers, IGenerations generations,
+        Standby standby, TimeProvider time, IHostApplicationLifetime program, ILoggerFactory loggers)
     {
         _options = options.Value;
 
@@ -51,10 +51,12 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         _known = new Acquaintances(time);
         _folder = new FootingFolder(_options.DataFolder);
         _entrance = new Entrance(
-            _options.SelfIndex, _options.Members.Length, _options.VotersMax, _folder, peers, generations, time, _logger);
+            _options.SelfIndex, _options.Members.Length, _options.VotersMax, _folder, peers, generations, standby, time, _logger);
     }
 
     public MeshState Applied => _machine?.Applied ?? MeshState.Empty;
+
+    public MeshGroup Group => _footing.Group;
 
     public long EntriesApplied => _machine?.EntriesApplied ?? 0;
 

@@ -123,7 +123,7 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
     {
         try
         {
-            var rows = await store.RaiseAsync(regions, cancellation);
+            var rows = await store.RaiseAsync(log.Group, regions, cancellation);
             if (_failing)
                 Log.Reachable(logger);
 
@@ -140,7 +140,7 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
         }
     }
 
-    // The database knows an epoch that this log does not: the log was lost, or the database belongs to another mesh as well. The region
+    // The database knows an epoch that this log does not: the log was lost, or the database was restored. The region
     // goes on above it, and waits for whoever held it.
     private MeshCommand.TakeOver Overtake(RegionRecord region, FormerOwner row)
     {

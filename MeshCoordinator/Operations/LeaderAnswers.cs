@@ -13,6 +13,10 @@ internal sealed class LeaderAnswers(IMeshLog log, Leaderships leaderships, Leade
 
         var request = context.HttpContext.Request;
         var leadership = leaderships.Current();
+        if (leadership.Standby)
+            return TypedResults.Problem(
+                "This cluster is a standby, and has no leader. 'ops takeover' gives it the world.",
+                statusCode: StatusCodes.Status503ServiceUnavailable);
         if (leadership.LeaderAddress.Length == 0 || leadership.Leader == leadership.Self || request.Headers.ContainsKey(LeaderCalls.PassedOnBy))
             return Problems.NoLeader();
 

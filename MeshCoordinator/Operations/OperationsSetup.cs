@@ -38,9 +38,12 @@ internal static class OperationsSetup
         app.MapOpenApi();
         app.MapMeshMap();
 
-        var mesh = app.MapGroup("/v1/mesh").RequireMeshSecret().AddEndpointFilter<LeaderAnswers>()
+        var any = app.MapGroup("/v1/mesh").RequireMeshSecret()
             .WithMetadata(new ProducesResponseTypeMetadata(StatusCodes.Status401Unauthorized, typeof(void)))
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
+        any.MapTakeover();
+
+        var mesh = any.MapGroup("").AddEndpointFilter<LeaderAnswers>();
         mesh.MapServers();
         mesh.MapRegions();
         mesh.MapBalancing();

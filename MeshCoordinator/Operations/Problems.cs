@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
+using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Operations;
 
@@ -6,6 +7,11 @@ namespace PlanetarySurvival.MeshCoordinator.Operations;
 internal static class Problems
 {
     public static ProblemHttpResult Bad(string detail) => TypedResults.Problem(detail, statusCode: StatusCodes.Status400BadRequest);
+
+    /// <summary>Null if the name of a responsible person can be recorded.</summary>
+    public static ProblemHttpResult? NoName(string by) => by.Length is 0 or > MeshLimits.NameBytesMax || by.Any(char.IsControl)
+        ? Bad($"'by' must be 1 to {MeshLimits.NameBytesMax} characters long, without control characters.")
+        : null;
 
     public static ProblemHttpResult Unknown(string detail) => TypedResults.Problem(detail, statusCode: StatusCodes.Status404NotFound);
 

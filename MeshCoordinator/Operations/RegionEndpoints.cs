@@ -53,7 +53,7 @@ internal static partial class RegionEndpoints
     {
         if (!RegionId.TryParse(region, out var id))
             return NoRegion(region);
-        if (NoName(by) is { } problem)
+        if (Problems.NoName(by) is { } problem)
             return problem;
 
         try
@@ -73,7 +73,7 @@ internal static partial class RegionEndpoints
     private static async Task<Results<Ok<ForfeitAnswer[]>, ProblemHttpResult>> ForfeitAllAsync(
         string by, LeaderDesk desk, JournalStore journals, ILogger<JournalStore> logger, CancellationToken cancellation)
     {
-        if (NoName(by) is { } problem)
+        if (Problems.NoName(by) is { } problem)
             return problem;
 
         var map = MeshState.Empty;
@@ -92,10 +92,6 @@ internal static partial class RegionEndpoints
             return Problems.NoDatabase(exception.Message);
         }
     }
-
-    private static ProblemHttpResult? NoName(string by) => by.Length is 0 or > MeshLimits.NameBytesMax || by.Any(char.IsControl)
-        ? Problems.Bad($"'by' must be 1 to {MeshLimits.NameBytesMax} characters long, without control characters.")
-        : null;
 
     private static ProblemHttpResult NoRegion(string region) =>
         Problems.Bad($"'{region}' is not a valid region id; expected level:x,y,z, such as 0:12,-3,4.");

@@ -7,7 +7,7 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.MeshCoordinator.Registration;
 
 /// <summary>Says who leads, by resource name and gRPC address.</summary>
-internal sealed class Leaderships(IMeshLog log, IOptions<CoordinatorOptions> coordinators, IOptions<RaftOptions> raft)
+internal sealed class Leaderships(IMeshLog log, Standby standby, IOptions<CoordinatorOptions> coordinators, IOptions<RaftOptions> raft)
 {
     private readonly CoordinatorOptions _coordinators = coordinators.Value;
     private readonly string _namePrefix = Prefix(coordinators.Value.Name, raft.Value.SelfIndex);
@@ -15,7 +15,7 @@ internal sealed class Leaderships(IMeshLog log, IOptions<CoordinatorOptions> coo
     /// <summary>Who leads as far as this coordinator knows.</summary>
     public Wire.Leadership Current()
     {
-        var leadership = new Wire.Leadership { Self = _coordinators.Name, Term = log.Term };
+        var leadership = new Wire.Leadership { Self = _coordinators.Name, Term = log.Term, Standby = standby.IsStandingBy };
         if (log.LeaderIndex is { } index)
         {
             leadership.Leader = _namePrefix + index.ToString(CultureInfo.InvariantCulture);

@@ -3,6 +3,7 @@ using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.ServiceDefaults;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -10,7 +11,8 @@ namespace PlanetarySurvival.MeshCoordinator.Registration;
 
 /// <summary>What game servers, the gateway and the watcher ask. Only the leader changes anything; the others name it.</summary>
 internal sealed partial class MeshCoordinatorService(
-    IMeshLog log, LeaderDesk desk, Leaderships leaderships, MeshMapView maps, IHostApplicationLifetime lifetime, ILogger<MeshCoordinatorService> logger)
+    IMeshLog log, LeaderDesk desk, Leaderships leaderships, MeshMapView maps, Standby standby, IHostApplicationLifetime lifetime,
+    ILogger<MeshCoordinatorService> logger)
     : Wire.MeshCoordinator.MeshCoordinatorBase
 {
     // A new leader hears every server within one or two heartbeats; until then its totals would seem to fall.
@@ -22,6 +24,9 @@ internal sealed partial class MeshCoordinatorService(
         var command = MeshRequests.Register(request, desk);
         var isCommitted = log.Leading is not null && await log.ProposeAsync([command], context.CancellationToken);
         var holder = MeshRequests.Holder(request.Server, request.Incarnation);
+        if (standby.IsStandingBy)
+            standby.Hear(holder.Server);
+
         var reply = MeshReplies.Register(holder, isCommitted ? log.Applied : null, leaderships.Current());
         if (reply.Ok)
             Log.Registered(logger, holder.Server, holder.Incarnation);

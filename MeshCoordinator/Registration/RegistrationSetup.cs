@@ -25,10 +25,17 @@ internal static class RegistrationSetup
         app.Services.GetRequiredService<MeshMetrics>();
 
         var desk = app.Services.GetRequiredService<LeaderDesk>();
-        app.Services.GetRequiredService<IMeterFactory>().Create(MeshMetrics.MeterName).CreateObservableGauge(
+        var meter = app.Services.GetRequiredService<IMeterFactory>().Create(MeshMetrics.MeterName);
+        meter.CreateObservableGauge(
             "clock_offset_seconds",
             () => desk.MeshTime() is not 0 and var agreed ? (DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() - agreed) / 1000.0 : 0,
             description: "How far this machine's clock is ahead of the mesh's time.");
+
+        var standby = app.Services.GetRequiredService<Standby>();
+        meter.CreateObservableGauge("coordinator_standby", () => standby.IsStandingBy ? 1 : 0, description: "1 in a standby cluster.");
+        meter.CreateObservableGauge(
+            "coordinator_active_mesh_silent_seconds", () => standby.IsStandingBy ? standby.Silence.TotalSeconds : 0,
+            description: "In a standby cluster: for how long the leader of the active mesh has not written to the database.");
 
         // Whoever follows notes what changes, too: when it leads, a thousand servers need not be told everything at once.
         var (log, maps) = (app.Services.GetRequiredService<IMeshLog>(), app.Services.GetRequiredService<MeshMapView>());

@@ -1,6 +1,7 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
@@ -12,23 +13,24 @@ internal sealed class FenceStore(NpgsqlDataSource database)
     /// Raises the rows of these regions to their epochs and owners where all that shares their space is lower, and returns the rows as they were and as they
     /// stand then. Regions that had the space when it was divided otherwise are closed by that (rule L6). Throws what <see cref="IsUnreachable"/> knows if the
     /// database cannot do it now. Without regions, it only proves that the database takes writes.
+    /// Null, with nothing written, if another mesh has replaced this one (rule L9).
     /// </summary>
-    public Task<IReadOnlyDictionary<RegionId, FenceRow>> RaiseAsync(IReadOnlyList<RegionRecord> regions, CancellationToken cancellation) =>
-        database.RunSerializableAsync((connection, token) => RaiseAsync(connection, regions, token), cancellation);
+    public Task<IReadOnlyDictionary<RegionId, FenceRow>?> RaiseAsync(
+        MeshGroup mesh, IReadOnlyList<RegionRecord> regions, CancellationToken cancellation) =>
+        database.RunSerializableAsync((connection, token) => RaiseAsync(connection, mesh, regions, token), cancellation);
 
     /// <summary>Whether an exception says that the database cannot be used now: it is away, too slow, or its tables are not made yet.</summary>
     public static bool IsUnreachable(Exception exception, CancellationToken cancellation) =>
         exception is NpgsqlException or TimeoutException || (exception is OperationCanceledException && !cancellation.IsCancellationRequested);
 
-    private static async Task<IReadOnlyDictionary<RegionId, FenceRow>> RaiseAsync(
-        NpgsqlConnection connection, IReadOnlyList<RegionRecord> regions, CancellationToken cancellation)
+    private static async Task<IReadOnlyDictionary<RegionId, FenceRow>?> RaiseAsync(
+        NpgsqlConnection connection, MeshGroup mesh, IReadOnlyList<RegionRecord> regions, CancellationToken cancellation)
     {
+        await using var keepAlive = connection.Command(FencesSql.KeepAlive, (long)mesh.Generation, mesh.Id);
+        if (await keepAlive.ExecuteNonQueryAsync(cancellation) == 0)
+            return null;
         if (regions.Count == 0)
-        {
-            await using var probe = connection.Command(FencesSql.Probe);
-            await probe.ExecuteNonQueryAsync(cancellation);
             return new Dictionary<RegionId, FenceRow>();
-        }
 
         var claims = regions.Select(region => new FenceClaim(
             region.Id.Packed, SharedSpace.Of(region.Id).Select(id => id.Packed), new Fence(region.Epoch, region.Owner.Incarnation.Value)));

@@ -9,11 +9,16 @@ internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger
 {
     private bool _failing;
 
-    public Task<ulong?> NextAsync(CancellationToken cancellation) => TryAsync<ulong?>(
-        async () => (await database.ReadRowsAsync(FencesSql.NextGeneration, [], row => (ulong)row.GetInt64(0), cancellation)).Single(), null, cancellation);
+    public Task<ActiveMesh?> ReadAsync(CancellationToken cancellation) => TryAsync<ActiveMesh?>(
+        async () => (await database.ReadRowsAsync(
+            FencesSql.ReadActiveMesh, [],
+            row => new ActiveMesh(row.IsDBNull(0) ? Guid.Empty : row.GetGuid(0), (ulong)row.GetInt64(2), TimeOf(row, 1)), cancellation))[0],
+        null, cancellation);
 
     public Task<bool> TryBeginAsync(MeshGroup group, CancellationToken cancellation) => TryAsync(
         async () => await database.ChangeRowsAsync(FencesSql.BeginGeneration, [(long)group.Generation, group.Id], cancellation) == 1, false, cancellation);
+
+    public static DateTime? TimeOf(NpgsqlDataReader row, int column) => row.IsDBNull(column) ? null : row.GetDateTime(column);
 
     private async Task<T> TryAsync<T>(Func<Task<T>> ask, T otherwise, CancellationToken cancellation)
     {
@@ -39,7 +44,7 @@ internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger
 
     private static partial class Log
     {
-        [LoggerMessage(3200, LogLevel.Warning, "Cannot bootstrap the mesh until the database is available and migrated: {Problem}")]
+        [LoggerMessage(3200, LogLevel.Warning, "Cannot read from the database which mesh is active, so none can be bootstrapped: {Problem}")]
         public static partial void Unreachable(ILogger logger, string problem);
     }
 }

@@ -15,6 +15,7 @@ internal static class StorageSetup
         builder.Services.AddSingleton<FenceStore>();
         builder.Services.AddSingleton<WorldClockStore>();
         builder.Services.AddSingleton<JournalStore>();
+        builder.Services.AddSingleton<TakeoverStore>();
         builder.Services.AddHostedService<RevisionMirror>();
         builder.Services.AddSingleton<OwnerStore>();
         builder.Services.AddHostedService<OwnerJournal>();

@@ -14,4 +14,7 @@ internal sealed class CoordinatorOptions
     /// <summary>The gRPC addresses of all coordinators, in the order of Raft:Members.</summary>
     [MinLength(1)]
     public string[] Coordinators { get; set; } = [];
+
+    /// <summary>Whether this cluster waits for a takeover, even if no other mesh runs. It has no effect once the cluster has the world.</summary>
+    public bool Standby { get; set; }
 }

@@ -8,9 +8,11 @@ internal sealed record Entry(Footing Footing, ulong Beat, bool Founds);
 
 /// <summary>Asks the other coordinators, before the Raft port is opened, until it is clear with which log this one may come in (rule L7).</summary>
 internal sealed partial class Entrance(
-    int self, int seats, int votersMax, FootingFolder folder, ICoordinatorPeers peers, IGenerations generations, TimeProvider time, ILogger logger)
+    int self, int seats, int votersMax, FootingFolder folder, ICoordinatorPeers peers, IGenerations generations, Standby standby,
+    TimeProvider time, ILogger logger)
 {
     private static readonly TimeSpan BetweenQuestions = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan BetweenQuestionsOfStandby = TimeSpan.FromMilliseconds(500);
 
     // Where there was a mesh before, somebody who is only slow to answer may have its log.
     private static readonly TimeSpan ColdStartPatience = TimeSpan.FromSeconds(3);
@@ -44,8 +46,15 @@ internal sealed partial class Entrance(
         var since = 0L;
         while (true)
         {
+            if (standby.CollectTakeover() is { } heir)
+                Remember(new Footing(heir, Guid.Empty, []));
+
             var answers = await AskAsync(cancellation);
-            switch (Admission.Judge(Card, answers, seats))
+            var step = Admission.Judge(Card, answers, seats);
+            if (step != AdmissionStep.Found)
+                standby.End();
+
+            switch (step)
             {
                 case AdmissionStep.Resume:
                     return new Entry(_footing, _beat, Founds: false);
@@ -62,20 +71,27 @@ internal sealed partial class Entrance(
                 case AdmissionStep.Join:
                     return Follow(answers.First(a => a.Card.Leads && a.Card.Group == Admission.Newest(answers.Select(b => b.Card))).Card);
 
-                // Read before the others are asked once more: whoever founds meanwhile has then taken this generation.
-                case AdmissionStep.Found when next is null:
-                    next = await generations.NextAsync(cancellation);
-                    since = time.GetTimestamp();
-                    break;
-
+                // The generation counts only if it was read before the others were asked: whoever founds meanwhile has then taken it.
                 case AdmissionStep.Found:
-                    if (next > 0 && time.GetElapsedTime(since) < ColdStartPatience)
-                        break;
+                    var cards = answers.Select(a => a.Card).Append(Card).ToArray();
+                    var known = Admission.Newest(cards);
+                    var read = await generations.ReadAsync(cancellation);
+                    var mayBegin = read is not null && Judge(read, known) == Claim.Begin;
+                    var isFirstLog = next == 0 || (!known.IsNone && Admission.VotersOf(known, cards).IsEmpty);
+                    if (next is null || next != read?.NextGeneration)
+                    {
+                        next = read?.NextGeneration;
+                        since = time.GetTimestamp();
+                    }
+                    else if (mayBegin && (isFirstLog || time.GetElapsedTime(since) >= ColdStartPatience))
+                    {
+                        var group = new MeshGroup(known.IsNone ? Guid.NewGuid() : known.Id, next.Value);
+                        if (await FoundAsync(group, answers, cancellation) is { } entry)
+                            return entry;
 
-                    if (await FoundAsync(next.Value, answers, cancellation) is { } entry)
-                        return entry;
+                        next = null;
+                    }
 
-                    next = null;
                     break;
 
                 default:
@@ -83,8 +99,19 @@ internal sealed partial class Entrance(
                     break;
             }
 
-            await Task.Delay(BetweenQuestions, time, cancellation);
+            await Task.Delay(standby.IsStandingBy ? BetweenQuestionsOfStandby : BetweenQuestions, time, cancellation);
         }
+    }
+
+    private Claim Judge(ActiveMesh active, MeshGroup known)
+    {
+        var stoodBy = standby.IsStandingBy;
+        var claim = standby.Judge(active, known, folder.HasStoodDown(known));
+        if (claim == Claim.StandDown)
+            folder.StandDown(known);
+        if (standby.IsStandingBy && !stoodBy)
+            Log.StandsBy(logger);
+        return claim;
     }
 
     private async Task<IReadOnlyCollection<Answer>> AskAsync(CancellationToken cancellation)
@@ -99,16 +126,15 @@ internal sealed partial class Entrance(
         return answers;
     }
 
-    private async Task<Entry?> FoundAsync(ulong generation, IEnumerable<Answer> answers, CancellationToken cancellation)
+    private async Task<Entry?> FoundAsync(MeshGroup group, IEnumerable<Answer> answers, CancellationToken cancellation)
     {
         _founding = true;
         try
         {
-            var group = new MeshGroup(Guid.NewGuid(), generation);
             if (!await generations.TryBeginAsync(group, cancellation))
                 return null;
 
-            Log.Founds(logger, generation);
+            Log.Founds(logger, group.Generation);
             var empty = answers.Select(a => a.Card).Where(c => c.Standing == Standing.Empty).Select(c => c.Seat).Order().Take(votersMax - 1);
             return Begin(new Footing(group, Guid.Empty, [.. empty.Append(self).Order()]), founds: true);
         }
@@ -141,5 +167,8 @@ internal sealed partial class Entrance(
 
         [LoggerMessage(3261, LogLevel.Information, "Bootstrapping generation {Generation} of the mesh: no majority of the coordinators has a Raft log.")]
         public static partial void Founds(ILogger logger, ulong generation);
+
+        [LoggerMessage(3263, LogLevel.Warning, "This cluster is a standby: the world belongs to another mesh. 'ops takeover' moves it here.")]
+        public static partial void StandsBy(ILogger logger);
     }
 }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Text;
 using System.Text.Json;
 using PlanetarySurvival.Storage;
 
@@ -11,6 +12,7 @@ namespace PlanetarySurvival.MeshCoordinator.Voting;
 internal sealed class FootingFolder(string root)
 {
     private const string FileName = "footing.json";
+    private const string StoodDownName = "stood-down";
     private const string BeatName = "beat";
 
     /// <summary>What was written last. Without a readable file, or without the log that it names, this coordinator has no log.</summary>
@@ -23,7 +25,7 @@ internal sealed class FootingFolder(string root)
         try
         {
             var footing = JsonSerializer.Deserialize<Footing>(File.ReadAllBytes(path)) ?? Footing.None;
-            return Directory.Exists(FolderOf(footing.Life)) ? footing : footing with { Life = Guid.Empty };
+            return Directory.Exists(FolderOf(footing.Life)) && !HasStoodDown(footing.Group) ? footing : footing with { Life = Guid.Empty };
         }
         catch (JsonException)
         {
@@ -38,6 +40,16 @@ internal sealed class FootingFolder(string root)
         DurableFolder.Create(root);
         DurableFile.Write(Path.Combine(root, FileName), JsonSerializer.SerializeToUtf8Bytes(footing));
     }
+
+    /// <summary>Notes that another mesh runs the world in place of this group, whose log then counts as lost.</summary>
+    public void StandDown(MeshGroup group)
+    {
+        DurableFolder.Create(root);
+        DurableFile.Write(Path.Combine(root, StoodDownName), Mark(group));
+    }
+
+    public bool HasStoodDown(MeshGroup group) =>
+        Path.Combine(root, StoodDownName) is var path && File.Exists(path) && File.ReadAllBytes(path).SequenceEqual(Mark(group));
 
     /// <summary>Where the log of a life lies.</summary>
     public string FolderOf(Guid life) => Path.Combine(root, life.ToString("N"));
@@ -74,4 +86,6 @@ internal sealed class FootingFolder(string root)
         using var file = File.OpenHandle(Path.Combine(FolderOf(life), BeatName), FileMode.OpenOrCreate, FileAccess.Write);
         RandomAccess.Write(file, bytes, fileOffset: 0);
     }
+
+    private static byte[] Mark(MeshGroup group) => Encoding.ASCII.GetBytes($"{group.Id} {group.Generation}\n");
 }

@@ -28,6 +28,11 @@ internal static class BackupCommands
         Description = "Also takes the accounts back: old passwords and deleted players return, newer ones go, and all logins end.",
     };
 
+    private static readonly Option<bool> IfActive = new("--if-active")
+    {
+        Description = "Does nothing if the gateway says that its cluster is a standby. For schedules that every cluster has.",
+    };
+
     private static readonly Option<string> From = new("--from") { Description = $"The backup location: {BackupPlace.Forms}.", Required = true };
 
     private static readonly Argument<string?> Name = new("name")
@@ -48,7 +53,7 @@ internal static class BackupCommands
             CustomParser = result => Arguments.Whole(result, 0, KeepDaysMax),
         };
         var incremental = new Option<bool>("--incremental") { Description = "Backs up only the changes since the last backup. CockroachDB only." };
-        yield return Running(
+        yield return Scheduled(
             new Command("backup", "Creates an encrypted backup of the database while the mesh runs.") { to, keepDays, incremental, Key, Database.Option },
             (parsed, cancellation) => new BackupRun(
                     Database.Of(parsed), ReadKey(parsed), time, Say, what => NoteAsync(parsed, "delete backups", what, cancellation))
@@ -86,7 +91,7 @@ internal static class BackupCommands
             Description = "Writes the backup's timestamp to this file for the node exporter's textfile collector, such as /var/lib/node_exporter/backup.prom.",
             CustomParser = Arguments.Path,
         };
-        yield return Running(
+        yield return Scheduled(
             new Command("verify", "Verifies a backup by restoring it into a temporary database on the same server.")
             {
                 Name, From, Key, AccountKeys.KeysFile, LostKeys, Database.Option, metrics,
@@ -117,6 +122,16 @@ internal static class BackupCommands
             });
 
         Command Running(Command command, Func<ParseResult, CancellationToken, Task> act) => command.Running(errors, act);
+
+        // A gateway that does not answer is no reason to go without backups.
+        Command Scheduled(Command command, Func<ParseResult, CancellationToken, Task> act) =>
+            Running(command.Asking([IfActive, MeshApi.Gateway]), async (parsed, cancellation) =>
+            {
+                if (parsed.GetValue(IfActive) && await GatewayProbe.ReadAsync(parsed, cancellation) == GatewayState.Standby)
+                    Say("Nothing to do: this cluster is a standby.");
+                else
+                    await act(parsed, cancellation);
+            });
 
         RestoreRun Restore(ParseResult parsed)
         {

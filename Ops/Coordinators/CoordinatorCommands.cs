@@ -32,7 +32,7 @@ internal static class CoordinatorCommands
 
         var by = new Option<string>("--by") { Description = "The responsible person, for the record.", DefaultValueFactory = _ => Environment.UserName };
         var closed = new Argument<string>("region") { Description = "The region id, such as 0:12,-3,4.", Arity = ArgumentArity.ZeroOrOne };
-        var all = new Option<bool>("--all") { Description = "After the loss of a cluster: every region that needs a journal, whether or not it is active." };
+        var all = new Option<bool>("--all") { Description = "Every region that needs a journal, whether or not it is active." };
         var forfeit = new Command("forfeit", "Forces a closed region open without the journal it needs. Writes that only this journal holds are lost.")
         {
             closed, all, by,
@@ -53,6 +53,8 @@ internal static class CoordinatorCommands
                     output.Say($"Forfeited the journal of {one.Server} for region {one.Region}.");
                 return forfeited.Count == 0 ? "No region waits for a journal." : "All regions can open from their checkpoints.";
             });
+
+        yield return TakeoverCommand.Create(output, errors);
 
         var server = new Argument<string>("server") { Description = "The server's name, such as game-server-1." };
         yield return Doing(

@@ -28,12 +28,12 @@ internal static class SmokeCommand
         });
         var command = new Command("smoke", "Logs a temporary player in, walks it over a region border through the relay, and deletes its account.")
         {
-            MeshApi.Gateway, relay,
+            MeshApi.Gateway, MeshApi.AllowHttp, relay,
         };
         return command.Running(errors, async (parsed, cancellation) =>
         {
             var handler = new SmokeHandler(parsed.GetValue(relay));
-            using var gateway = new GatewayClient(MeshApi.AddressOfGateway(parsed), handler);
+            using var gateway = GatewayClient.CreateWithPlainHttp(MeshApi.Protected(MeshApi.AddressOfGateway(parsed), parsed), handler);
             var (name, password) = ($"smoke-{RandomNumberGenerator.GetHexString(8, lowercase: true)}", RandomNumberGenerator.GetHexString(32));
             var login = new PlayerLogin(gateway, name, password);
             try

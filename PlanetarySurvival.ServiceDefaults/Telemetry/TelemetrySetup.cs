@@ -89,6 +89,7 @@ internal static class TelemetrySetup
     // Probes, scrapes and polling would drown the rest. A gRPC call (heartbeats, mostly) is traced only as part of its caller's trace.
     private static bool IsWorthATrace(HttpRequest request) => request.ContentType?.StartsWith("application/grpc", StringComparison.Ordinal) is true
         ? ActivityContext.TryParse(request.Headers.TraceParent, null, out var caller) && caller.TraceFlags.HasFlag(ActivityTraceFlags.Recorded)
-        : request.Path.Value is not (MetricsPath or HealthSetup.LivePath or HealthSetup.ReadyPath or "/v1/mesh" or "/v1/mesh/map" or "/v1/alerts") &&
+        : request.Path.Value is not (MetricsPath or HealthSetup.LivePath or HealthSetup.ReadyPath or HealthSetup.ReadyOrStandbyPath or
+            "/v1/mesh" or "/v1/mesh/map" or "/v1/alerts") &&
             request.Path.Value?.EndsWith("/scale", StringComparison.Ordinal) is not true;
 }

@@ -51,6 +51,21 @@ tests:
         eval_time: 1m
         exp_alerts: [{ exp_labels: { severity: critical }, exp_annotations: { summary: 'The coordinators have no leader: regions cannot fail over.' } }]
 
+  - name: A standby needs no leader, and reports the silence of the active mesh
+    interval: 15s
+    input_series:
+      - { series: 'coordinator_is_leader{job="mesh-coordinator", instance="mesh-coordinator-0"}', values: '0+0x20' }
+      - { series: 'coordinator_standby{job="mesh-coordinator", instance="mesh-coordinator-0"}', values: '1+0x20' }
+      - { series: 'coordinator_active_mesh_silent_seconds{job="mesh-coordinator", instance="mesh-coordinator-0"}', values: '0+15x20' }
+    alert_rule_test:
+      - { alertname: NoLeader, eval_time: 2m }
+      - { alertname: ActiveMeshSilent, eval_time: 1m }
+      - alertname: ActiveMeshSilent
+        eval_time: 1m15s
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations: { summary: The active mesh has not written to the database for 1m 15s. This standby can take over. }
+
   - name: DatabaseAway names the instance, and Degraded does not fire as well
     interval: 15s
     input_series:

@@ -1,5 +1,6 @@
 using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Voting;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -20,6 +21,9 @@ internal sealed class AgreedLog(Timeline time, Network network, Rule without, ul
 
     /// <summary>After everything that was committed.</summary>
     public MeshState Committed => _states[^1];
+
+    /// <summary>The mesh that this log is of.</summary>
+    public Guid Mesh { get; set; } = new(1, 0, 0, new byte[8]);
 
     /// <summary>Whether something is about to be committed.</summary>
     public bool IsBusy => _open.Count > 0;
@@ -97,6 +101,15 @@ internal sealed class AgreedLog(Timeline time, Network network, Rule without, ul
             member.Forget();
     }
 
+    /// <summary>This log is what the disks of another's coordinators held.</summary>
+    public void CopyFrom(AgreedLog other)
+    {
+        _states.Add(other.Committed);
+        _agreedAt.Add(time.Now);
+        Mesh = other.Mesh;
+        _members.ForEach(member => member.Forget());
+    }
+
     /// <summary>A restore raises the generation in the database, which the next log begins above.</summary>
     public ulong RaiseGeneration() => _generation += 16;
 
@@ -171,6 +184,8 @@ internal sealed class AgreedLog(Timeline time, Network network, Rule without, ul
         public int Index => index;
 
         public MeshState Applied => log._states[_applied];
+
+        public MeshGroup Group => new(log.Mesh, Applied.Generation);
 
         public long EntriesApplied => _applied;
 

@@ -9,6 +9,7 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.MeshCoordinator.Telemetry;
+using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.ServiceDefaults;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -74,7 +75,26 @@ internal sealed class Coordinator : Process
     /// <summary>As far as this coordinator knows, which may be long past.</summary>
     public MeshState Known => _log.Applied;
 
-    private Wire.Leadership Leadership => new() { LeaderAddress = _log.LeaderIndex is { } index ? _mesh.Coordinators[index].Name : "" };
+    /// <summary>It has found its mesh replaced, and has started again without a log.</summary>
+    public bool IsStandingBy { get; private set; }
+
+    private Wire.Leadership Leadership => IsStandingBy
+        ? new() { Standby = true }
+        : new() { LeaderAddress = _log.LeaderIndex is { } index ? _mesh.Coordinators[index].Name : "" };
+
+    /// <summary>As <see cref="ReplacementWatch"/>.</summary>
+    public void WatchForReplacement() => _database.Ask(this, () => _database.Active, active =>
+    {
+        if (active?.Replaces(_log.Group) != true)
+        {
+            Later((long)ReplacementWatch.Interval.TotalMicroseconds, WatchForReplacement);
+            return;
+        }
+
+        Time.Tell($"{Name} of the replaced mesh stands down");
+        IsStandingBy = true;
+        _mesh.Resign(this);
+    });
 
     /// <summary>As the gRPC service. With the reply to a heartbeat comes what it was made from, for the oracles.</summary>
     public void Serve(IMessage request, Action<IMessage, HeartbeatAnswer?> answer)
@@ -207,7 +227,7 @@ internal sealed class Coordinator : Process
             return;
 
         _fencing = true;
-        _database.Ask(this, () => _database.Raise(regions), rows =>
+        _database.Ask(this, () => _database.Raise(_log.Group, regions), rows =>
         {
             if (rows is null)
             {

@@ -4,6 +4,7 @@ using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Storage;
+using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.Simulation.Recovery;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
@@ -44,6 +45,11 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     /// <summary>Processes that do not reach it, while all others do.</summary>
     public HashSet<string> CutOff { get; } = [];
+
+    /// <summary>The same for the processes of another mesh, which have the names of this one's.</summary>
+    public Func<Process, bool> IsAbroadAndCutOff { get; set; } = _ => false;
+
+    public ActiveMesh Active { get; set; } = new(Guid.Empty, NextGeneration: 0);
 
     public bool IsHealthy => Answers && AnswersLost == 0 && CutOff.Count == 0;
 
@@ -119,6 +125,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     public void FenceAll(ulong generation)
     {
         _restoredEpoch = generation << MeshLimits.GenerationShift;
+        Active = new ActiveMesh(Guid.Empty, generation + 1);
         if (without != Rule.RestoreFence)
             _fences.TryAdd(FenceRule.EverySpace, default);
         foreach (var region in _fences.Keys.ToArray())
@@ -145,9 +152,9 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
         FenceTable.Judge(new Fence(epoch, asker), _fences.GetValueOrDefault(region.Packed));
 
     /// <summary>Runs a transaction at some moment, and answers later; null if the asker cannot know what became of it.</summary>
-    public void Ask<T>(Process asker, Func<T> transaction, Action<T?> answer) where T : class
+    public void Ask<T>(Process asker, Func<T?> transaction, Action<T?> answer) where T : class
     {
-        if (LateCommits > 0 && Answers && !CutOff.Contains(asker.Name) && time.Chance(LateCommits))
+        if (LateCommits > 0 && IsReachedBy(asker) && time.Chance(LateCommits))
         {
             time.After(time.Between(100L, Timeline.Second), () => asker.Do(() => answer(null)));
             time.After(time.Between(Timeline.Second, 3 * Timeline.Second), () => transaction());
@@ -156,7 +163,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
         time.After(time.Between(200L, MicrosecondsMax), () =>
         {
-            var result = Answers && !CutOff.Contains(asker.Name) ? transaction() : null;
+            var result = IsReachedBy(asker) ? transaction() : null;
             if (result is not null && time.Chance(AnswersLost))
                 result = null;
 
@@ -166,8 +173,15 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     }
 
     /// <summary>As <c>FenceStore.RaiseAsync</c>.</summary>
-    public IReadOnlyDictionary<RegionId, FenceRow> Raise(IReadOnlyList<RegionRecord> regions) => regions.ToDictionary(
-        region => region.Id, region => FenceRow.Of(region, Claim(region.Id, new Fence(region.Epoch, region.Owner.Incarnation.Value))));
+    public IReadOnlyDictionary<RegionId, FenceRow>? Raise(MeshGroup mesh, IReadOnlyList<RegionRecord> regions)
+    {
+        if (Active.Replaces(mesh) && without != Rule.ReplacedMeshStandsDown)
+            return null;
+
+        Active = new ActiveMesh(mesh.Id, Math.Max(Active.NextGeneration, mesh.Generation + 1));
+        return regions.ToDictionary(
+            region => region.Id, region => FenceRow.Of(region, Claim(region.Id, new Fence(region.Epoch, region.Owner.Incarnation.Value))));
+    }
 
     /// <summary>As <c>PlayerTable.ClaimAsync</c>.</summary>
     public PlayerLoad Claim(LoadPlayer request, Guid asker)
@@ -238,6 +252,8 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
         return elsewhere;
     }
+
+    private bool IsReachedBy(Process asker) => Answers && !CutOff.Contains(asker.Name) && !IsAbroadAndCutOff(asker);
 
     private bool TryHold(RegionId region, ulong epoch, Guid holder) => Claim(region, new Fence(epoch, holder)).IsHeld;
 

@@ -11,6 +11,7 @@ internal enum Disaster
     RestoreAfterSplit,
     CloudRegionLost,
     BusyBorders,
+    ReplacedMeshReturns,
 }
 
 internal static class Disasters
@@ -31,6 +32,8 @@ internal static class Disasters
                 Disaster.LeaderWithoutDatabase => () => storm.CutOneFromDatabase(isLeader: true),
                 Disaster.RestoreAfterSplit => storm.RestoreAfterSplit,
                 Disaster.CloudRegionLost => () => run.Time.After(run.Time.Between(0, 4 * Timeline.Second), storm.LoseCloudRegion),
+                Disaster.ReplacedMeshReturns => () => run.Time.After(run.Time.Between(0, 4 * Timeline.Second), () => run.TakeOver(
+                    returnsAfter: run.Time.Between(0, 3 * Timeline.Second), cutOffFor: seed % 2 * run.Time.Between(0, 4 * Timeline.Second))),
                 _ => () => storm.Mix(2 * Timeline.Second, storm.SlowDatabase, storm.LoseDatabase),
             };
             begin();

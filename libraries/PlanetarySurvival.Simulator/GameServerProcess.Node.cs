@@ -14,6 +14,8 @@ internal sealed partial class GameServerProcess
 
     public bool IsTerminating => _node.Phase != NodePhase.Running;
 
+    public bool IsStandingBy => IsAlive && _node.IsStandingBy;
+
     private MeshOptions Options { get; }
 
     /// <summary>SIGTERM.</summary>

@@ -107,4 +107,7 @@ internal enum Rule
 
     /// <summary>I4: a client follows the highest epoch, and nobody below it.</summary>
     FollowTheHighestEpoch,
+
+    /// <summary>L9: a mesh that has been replaced raises no fence, and stands down.</summary>
+    ReplacedMeshStandsDown,
 }

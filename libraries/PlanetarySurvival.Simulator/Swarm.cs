@@ -18,7 +18,7 @@ internal static class Swarm
         mesh = null!;
         try
         {
-            if (isMixed && seed % 41 - 21 is >= 0 and <= (int)Disaster.BusyBorders and var disaster)
+            if (isMixed && seed % 41 - 21 is >= 0 and <= (int)Disaster.ReplacedMeshReturns and var disaster)
                 return ((Disaster)disaster).Run(seed, without, out mesh, story, game);
 
             var isLarge = isMixed && seed % 23 == 11;

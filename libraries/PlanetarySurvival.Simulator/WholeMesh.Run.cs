@@ -83,7 +83,7 @@ internal sealed partial class WholeMesh
         IsInStorm = true;
         RunFor(duration);
         IsInStorm = false;
-        while (_isDown && Observer.Violation is null)
+        while ((_isDown || _isReplacedMeshBack) && Observer.Violation is null)
             RunFor(LookEvery);
 
         Time.Tell("the faults are over");

@@ -36,7 +36,7 @@ internal sealed partial class WholeMesh
 
     public WholeMesh(
         int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3, int zones = 0, bool isMeasured = false, TimeSpan? lease = null,
-        MeshSimulator? game = null, Script? script = null)
+        MeshSimulator? game = null, Script? script = null, WholeMesh? replacedBy = null)
     {
         Game = game;
         Script = script;
@@ -52,17 +52,21 @@ internal sealed partial class WholeMesh
         Terrain = script?.Terrain ?? (isMeasured
             ? new()
             : new() { RadiusMetres = 0, ChunksMax = 64, EditedChunksKept = pages ? 0 : new TerrainOptions().EditedChunksKept });
-        Time = new Timeline(seed, story) { ClockError = isExact ? 0 : 0.1 };
+        _isReplaced = replacedBy is not null;
+        Time = replacedBy?.Time ?? new Timeline(seed, story) { ClockError = isExact ? 0 : 0.1 };
         Network = new Network(Time, script);
         Observer = new Observer(Time, Count);
-        Ledger = new PlayerLedger(Observer, isOn: !isExact);
+        Ledger = new PlayerLedger(Observer, isOn: !isExact && !_isReplaced);
         Matter = new Matter(this);
         Teleports = new TeleportOrders(this);
         _liveness = new Liveness(this);
         _lingerSeconds = Time.Chance(0.5) ? 1 : 30;
-        Database = new Database(Time, Observer, without);
+        Database = replacedBy?.Database ?? new Database(Time, Observer, without);
         _log = new AgreedLog(Time, Network, without, generation: script is null ? 1ul : 0);
         Coordinators = [.. Enumerable.Range(0, CoordinatorCount).Select(i => new Coordinator(this, Time, _log.Add($"mesh-coordinator-{i}"), Database))];
+        if (_isReplaced)
+            return;
+
         for (var i = 0; i < servers; i++)
             Start($"game-server-{i}");
         _log.Elect(Coordinators[0].Log);
@@ -306,7 +310,8 @@ internal sealed partial class WholeMesh
     public void Elect(int coordinator, long? formerHearsAfter = null)
     {
         var candidates = Enumerable.Range(coordinator, CoordinatorCount).Select(index => Coordinators[index % CoordinatorCount]);
-        var elected = candidates.FirstOrDefault(candidate => candidate.IsRunning && candidate.PartedUntil <= Time.Now);
+        var elected = candidates.FirstOrDefault(candidate => candidate is { IsRunning: true, IsStandingBy: false } &&
+            candidate.PartedUntil <= Time.Now);
         _log.Elect(elected?.Log, formerHearsAfter);
         if (elected is not null)
             return;
@@ -458,7 +463,7 @@ internal sealed partial class WholeMesh
                 Tend(servers[i], servers[j]);
         }
 
-        if (Script is null)
+        if (Script is null && !_isReplaced)
         {
             _liveness.Check();
             Answers.Check();

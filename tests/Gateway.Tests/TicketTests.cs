@@ -35,6 +35,28 @@ public sealed class TicketTests(GatewayFixture fixture) : IClassFixture<GatewayF
     }
 
     [Fact]
+    public async Task A_standby_sends_players_and_load_balancers_elsewhere_until_it_has_the_world()
+    {
+        await ResetAsync();
+        var (_, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
+
+        fixture.Mesh.IsStandby = true;
+        await Wait.UntilAsync(async () => !await IsOkAsync("/ready"), "the gateway knows of the standby");
+        await AssertComeBackAsync(token);
+        Assert.True(await IsOkAsync("/ready-or-standby"));
+
+        fixture.Mesh.IsStandby = false;
+        await Wait.UntilAsync(() => IsOkAsync("/ready"), "the gateway knows of the takeover");
+        await TicketAsync(token);
+
+        async Task<bool> IsOkAsync(string path)
+        {
+            using var answer = await fixture.Gateway.Client.GetAsync(path);
+            return answer.IsSuccessStatusCode;
+        }
+    }
+
+    [Fact]
     public async Task Each_ticket_is_a_new_session_with_its_own_nonce()
     {
         await ResetAsync();

@@ -20,8 +20,8 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
     /// <summary>From how many players on a region is divided.</summary>
     public int PlayersPerRegionMax { get; init; } = 40;
 
-    /// <summary>The connection string of a database that the programs use in place of the AppHost's.</summary>
-    public string? Database { get; init; }
+    /// <summary>Whether it waits for a takeover.</summary>
+    public bool IsStandby { get; init; }
 
     /// <summary>What single programs are told otherwise, as environment variables.</summary>
     public List<(string Program, string Name, string Value)> Settings { get; } = [];
@@ -68,8 +68,8 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         await LaunchAsync(Configure, limit.Token);
         await App.ResourceNotifications.WaitForResourceAsync("gateway", KnownResourceStates.Running, limit.Token);
         Gateway = App.CreateHttpClient("gateway", "http");
-        if (Servers == 0)
-            return; // No gateway is ready before there is one.
+        if (Servers == 0 || IsStandby)
+            return; // No gateway is ready for players before a server has regions.
 
         try
         {
@@ -177,6 +177,8 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         var playersPerRegionMax = PlayersPerRegionMax.ToString(CultureInfo.InvariantCulture);
         foreach (var coordinator in builder.Resources.OfType<ProjectResource>().Where(one => one.Name.StartsWith("mesh-coordinator", StringComparison.Ordinal)))
             builder.CreateResourceBuilder(coordinator).WithEnvironment("Planning__PlayersPerRegionMax", playersPerRegionMax);
+        foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => IsStandby))
+            builder.CreateResourceBuilder(program).WithEnvironment("Mesh__Standby", "true");
         foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => Database is not null))
             builder.CreateResourceBuilder(program).WithEnvironment("ConnectionStrings__world", Database);
         foreach (var service in builder.Resources.OfType<ProjectResource>().Where(one => IsPortable && one.Name is not ("bots" or "play")))

@@ -35,6 +35,12 @@ internal sealed class CannedServer : IAsyncDisposable
             ? Answer(json, "200 OK")
             : Answer("""{"detail":"There is no such page."}""", "404 Not Found"));
 
+    /// <summary>By the method and path of each request; null is a refusal.</summary>
+    public static CannedServer Json(Func<string, string?> answer) => new(
+        asked => answer(asked[..asked.IndexOf(" HTTP/", StringComparison.Ordinal)]) is { } json
+            ? Answer(json, "200 OK")
+            : Answer("""{"detail":"Not now."}""", "503 Service Unavailable"));
+
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();

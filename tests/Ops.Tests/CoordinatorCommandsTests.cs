@@ -1,3 +1,4 @@
+using System.CommandLine;
 using PlanetarySurvival.Ops.Coordinators;
 
 namespace PlanetarySurvival.Ops.Tests;
@@ -29,6 +30,19 @@ public class CoordinatorCommandsTests
         Assert.Equal(0, (await RunAsync("drain", "game-server-1", "--gateway", gateway.Address, "--token", "ops_key")).Code);
         Assert.StartsWith("PUT /coordinator/v1/mesh/servers/game-server-1/drain HTTP/1.1", gateway.Asked);
         Assert.Contains("Authorization: Bearer ops_key", gateway.Asked);
+    }
+
+    [Theory]
+    [InlineData("--gateway")]
+    [InlineData("--coordinator")]
+    public void No_key_goes_to_a_public_address_in_plain_text_unless_that_is_allowed(string option)
+    {
+        var command = new Command("test").Asking(MeshApi.CoordinatorOptions);
+
+        var refusal = Assert.Throws<CommandException>(() => MeshApi.OfCoordinators(command.Parse([option, "http://203.0.113.7"])));
+        MeshApi.OfCoordinators(command.Parse([option, "http://203.0.113.7", "--allow-http"])).Dispose();
+
+        Assert.Contains("--allow-http", refusal.Message);
     }
 
     [Fact]

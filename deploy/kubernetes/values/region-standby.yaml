@@ -1,4 +1,5 @@
-# Apply after production.yaml, for the standby cluster that takes over (docs/recovery.md). The third cluster uses its own names and no annotations.
+# Apply after production.yaml, for a cluster that waits for deploy/takeover (docs/recovery.md).
+# The third cluster uses its own names and no annotations.
 platform:
   standby: true
   certificates: { issuer: planetary-survival }
@@ -17,4 +18,7 @@ platform:
     ingressAnnotations:
       external-dns.alpha.kubernetes.io/set-identifier: us-east-2
       external-dns.alpha.kubernetes.io/aws-failover: SECONDARY
+      external-dns.alpha.kubernetes.io/aws-evaluate-target-health: "true"
+      alb.ingress.kubernetes.io/healthcheck-path: /ready
+      alb.ingress.kubernetes.io/target-type: ip
       external-dns.alpha.kubernetes.io/ttl: "60"

@@ -9,6 +9,8 @@ namespace PlanetarySurvival.Hosting.Launch;
 /// <summary>What all programs of the system have in common.</summary>
 internal static class ProgramSetup
 {
+    private const string ReadyPath = "/ready-or-standby";
+
     public const string ReloadVariable = "DOTNET_hostBuilder__reloadConfigOnChange";
 
     private const string Loopback = "127.0.0.1";
@@ -69,11 +71,11 @@ internal static class ProgramSetup
     /// </param>
     public static IResourceBuilder<ProjectResource> WithProbes(this IResourceBuilder<ProjectResource> program, bool isFrontDoor = false) =>
         program.ApplicationBuilder.ExecutionContext.IsRunMode
-            ? program.WithHttpReadiness("/ready")
+            ? program.WithHttpReadiness(ReadyPath)
             : program
                 .WithHttpProbe(ProbeType.Liveness, "/health", initialDelaySeconds: 10, periodSeconds: 30, timeoutSeconds: 5, endpointName: "http")
                 .WithHttpProbe(
-                    ProbeType.Readiness, "/ready", periodSeconds: isFrontDoor ? 2 : 10, timeoutSeconds: 5, failureThreshold: isFrontDoor ? 4 : 3,
+                    ProbeType.Readiness, ReadyPath, periodSeconds: isFrontDoor ? 2 : 10, timeoutSeconds: 5, failureThreshold: isFrontDoor ? 4 : 3,
                     endpointName: "http");
 
     public static IResourceBuilder<ProjectResource> WithHttp(

@@ -20,12 +20,18 @@ public static class Fences
     /// </remarks>
     public static string Raise(long known) =>
         $"""
+        {RaiseAboveAll(known)}
+        UPDATE public.region_journals SET journal = 0, forfeited_by = 'restore', forfeited_at = now() WHERE journal <> 0;
+        {FencesSql.LogEverybodyOut};
+        """;
+
+    /// <summary>The part of <see cref="Raise"/> that takes all regions from their servers, and the world from its mesh.</summary>
+    public static string RaiseAboveAll(long known) =>
+        $"""
         INSERT INTO public.mesh_generation (id, generation, mesh) VALUES (1, 0, {Nobody}) ON CONFLICT (id) DO NOTHING;
         UPDATE public.mesh_generation SET generation = 16 + greatest({known}, ({GenerationSql})), mesh = {Nobody}, begun_at = now() WHERE id = 1;
         INSERT INTO public.region_fences (region, epoch, incarnation) VALUES (0, 0, {Nobody}) ON CONFLICT (region) DO NOTHING;
         UPDATE public.region_fences SET epoch = (SELECT generation << 40 FROM public.mesh_generation WHERE id = 1), incarnation = {Nobody}, updated_at = now()
             WHERE true;
-        UPDATE public.region_journals SET journal = 0, forfeited_by = 'restore', forfeited_at = now() WHERE journal <> 0;
-        UPDATE public.players SET online_incarnation = NULL WHERE online_incarnation IS NOT NULL;
         """;
 }

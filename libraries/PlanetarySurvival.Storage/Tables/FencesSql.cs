@@ -7,8 +7,15 @@ public static class FencesSql
     public const string IsHeld = "SELECT 1 FROM region_fences WHERE region = $1 AND epoch = $2 AND incarnation = $3";
     public const string Read = "SELECT region, epoch, incarnation FROM region_fences WHERE region = ANY($1)";
 
-    /// <summary>A write that changes nothing.</summary>
-    public const string Probe = "UPDATE mesh_generation SET generation = generation WHERE id = 1";
+    /// <summary>Notes a sign of life of a mesh, given its generation and id. It changes no row if another mesh has replaced it.</summary>
+    public const string KeepAlive =
+        """
+        INSERT INTO mesh_generation (id, generation, mesh, alive_at) VALUES (1, $1, $2, now())
+        ON CONFLICT (id) DO UPDATE
+        SET generation = greatest(mesh_generation.generation, excluded.generation), mesh = excluded.mesh, alive_at = excluded.alive_at
+        WHERE mesh_generation.mesh IN (excluded.mesh, '00000000-0000-0000-0000-000000000000')
+            OR mesh_generation.generation < excluded.generation
+        """;
 
     /// <summary>Writes the fences of arrays of regions, epochs and incarnations.</summary>
     public const string RaiseAll =
@@ -19,9 +26,9 @@ public static class FencesSql
         """;
 
     // Fences without a generation are those of a mesh from before there were any.
-    public const string NextGeneration =
+    public const string ReadActiveMesh =
         """
-        SELECT coalesce(
+        SELECT (SELECT mesh FROM mesh_generation WHERE id = 1), (SELECT alive_at FROM mesh_generation WHERE id = 1), coalesce(
             (SELECT generation + 1 FROM mesh_generation WHERE id = 1),
             (SELECT CASE WHEN EXISTS (SELECT 1 FROM region_fences) THEN 1 ELSE 0 END))
         """;
@@ -32,4 +39,12 @@ public static class FencesSql
         ON CONFLICT (id) DO UPDATE SET generation = excluded.generation, mesh = excluded.mesh, begun_at = excluded.begun_at
         WHERE mesh_generation.generation = excluded.generation - 1
         """;
+
+    public const string NameMesh = "UPDATE mesh_generation SET mesh = $1 WHERE id = 1 RETURNING generation, alive_at";
+
+    /// <summary>Unlike an operator's forfeit, it lets no journal help: the replaced servers may go on writing theirs.</summary>
+    public const string ForfeitEveryJournal =
+        "UPDATE region_journals SET journal = 0, forfeited_by = $1, forfeited_at = now() WHERE journal <> 0 RETURNING region, server";
+
+    public const string LogEverybodyOut = "UPDATE public.players SET online_incarnation = NULL WHERE online_incarnation IS NOT NULL";
 }

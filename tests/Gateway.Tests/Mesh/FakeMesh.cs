@@ -20,6 +20,8 @@ internal sealed class FakeMesh : IAsyncDisposable
 
     public List<FakeGameServer> Servers { get; } = [];
 
+    public bool IsStandby { get; set; }
+
     public static async Task<FakeMesh> StartAsync()
     {
         var mesh = new FakeMesh();
@@ -102,6 +104,9 @@ internal sealed class FakeMesh : IAsyncDisposable
     {
         lock (_lock)
         {
+            if (IsStandby)
+                return new GetMapReply { Leadership = new Leadership { Self = self, Standby = true } };
+
             return new GetMapReply
             {
                 Leadership = new Leadership { Self = self, Leader = _leader, Term = _term },

@@ -31,6 +31,9 @@ public class RunningMesh : IAsyncDisposable
     /// <summary>The number of game servers.</summary>
     public int Servers { get; init; } = 3;
 
+    /// <summary>The connection string of a database that the programs use in place of the AppHost's.</summary>
+    public string? Database { get; init; }
+
     /// <summary>Whether Prometheus and Alertmanager run.</summary>
     public bool Monitoring { get; init; }
 
@@ -97,7 +100,7 @@ public class RunningMesh : IAsyncDisposable
 
     /// <summary>The database of the world.</summary>
     public async Task<NpgsqlDataSource> OpenDatabaseAsync() => NpgsqlDataSource.Create(
-        new NpgsqlConnectionStringBuilder(await App.GetConnectionStringAsync("world")) { ApplicationName = "PostgreSQL only" });
+        new NpgsqlConnectionStringBuilder(Database ?? await App.GetConnectionStringAsync("world")) { ApplicationName = "PostgreSQL only" });
 
     /// <summary>Waits until the database has everybody who plays as they were after this call.</summary>
     public async Task UntilSavedAsync(TimeSpan patience)

@@ -5,6 +5,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
+using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
@@ -82,7 +83,9 @@ public sealed class DatabaseModelTests
                 case 0:
                     RegionRecord[] raised =
                         [new() { Id = region, Epoch = epoch, Owner = new Holder("a server", new IncarnationId(server)) }];
-                    return Both(await new FenceStore(source).RaiseAsync(raised, default), _model.Raise(raised), rows => $"{rows[region]}");
+                    var mesh = new MeshGroup(_servers[time.Pick(2)], (ulong)time.Pick(3));
+                    return Both(
+                        await new FenceStore(source).RaiseAsync(mesh, raised, default), _model.Raise(mesh, raised), rows => $"{rows?[region]}");
                 case 1:
                     var answers = await new FenceTable(source, server).AskAsync([(region, epoch)], default);
                     return Both(answers[0], _model.Prolong(region, epoch, server), answer => $"{answer}");

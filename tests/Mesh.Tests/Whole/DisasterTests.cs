@@ -11,6 +11,7 @@ public sealed class DisasterTests(ITestOutputHelper output)
     [InlineData(Disaster.StandbyBehind, "rewrites")]
     [InlineData(Disaster.RestoreAfterSplit, "restores of a transfer under a later map")]
     [InlineData(Disaster.CloudRegionLost, "cloud regions lost")]
+    [InlineData(Disaster.ReplacedMeshReturns, "takeovers")]
     [InlineData(Disaster.MachineLost, "machines lost")]
     [InlineData(Disaster.ZoneLost, "machines lost")]
     internal void Nothing_is_duplicated_or_destroyed_and_no_region_needs_a_forfeit(Disaster disaster, string happened)
@@ -99,6 +100,7 @@ public sealed class DisasterTests(ITestOutputHelper output)
     [InlineData(Disaster.ServerWithoutDatabase, Rule.GiveWay, "D1:", 1)]
     [InlineData(Disaster.LeaderWithoutDatabase, Rule.GiveWay, "D1:", 1)]
     [InlineData(Disaster.ZoneLost, Rule.ReplicaIsKept, "JournalUnavailable", 2)]
+    [InlineData(Disaster.ReplacedMeshReturns, Rule.ReplacedMeshStandsDown, "I4:", 1)]
     internal void Each_rule_is_needed(Disaster disaster, Rule without, string expected, int lastSeed)
     {
         var seed = Mutation.DetectingSeed(lastSeed, SeedsMax, expected, seed => disaster.Run(seed, without, out _));

@@ -72,8 +72,8 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
             ListenOn = _portsBehindProxies is { } ports ? new IPEndPoint(IPAddress.Loopback, ports[index]) : null,
         };
         var log = new RaftLog(
-            Options.Create(options), Options.Create(new MeshSecretOptions { Secret = Secret }), new Neighbours(this, Listed), this, TimeProvider.System,
-            new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance), Loggers);
+            Options.Create(options), Options.Create(new MeshSecretOptions { Secret = Secret }), new Neighbours(this, Listed), this,
+            new Standby(false, TimeProvider.System), TimeProvider.System, new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance), Loggers);
         Logs[index] = log;
         await log.StartAsync(CancellationToken.None);
     }
@@ -148,7 +148,8 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
         Directory.Delete(_folder, recursive: true);
     }
 
-    Task<ulong?> IGenerations.NextAsync(CancellationToken cancellation) => Task.FromResult<ulong?>(Interlocked.Read(ref _next));
+    Task<ActiveMesh?> IGenerations.ReadAsync(CancellationToken cancellation) =>
+        Task.FromResult<ActiveMesh?>(new(Guid.Empty, Interlocked.Read(ref _next)));
 
     Task<bool> IGenerations.TryBeginAsync(MeshGroup group, CancellationToken cancellation) =>
         Task.FromResult(Interlocked.CompareExchange(ref _next, group.Generation + 1, group.Generation) == group.Generation);

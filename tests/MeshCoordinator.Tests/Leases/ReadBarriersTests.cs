@@ -30,6 +30,8 @@ public sealed class ReadBarriersTests
 
     private sealed class HeldRounds : IMeshLog
     {
+        public MeshCoordinator.Voting.MeshGroup Group => default;
+
         public Channel<TaskCompletionSource<LeadingTerm?>> Rounds { get; } = Channel.CreateUnbounded<TaskCompletionSource<LeadingTerm?>>();
 
         public MeshState Applied => MeshState.Empty;

@@ -78,6 +78,7 @@ public sealed class OperationsTests
                 "/v1/mesh/isolations", "/v1/mesh/isolations/{id}", "/v1/mesh/map",
                 "/v1/mesh/plan", "/v1/mesh/regions", "/v1/mesh/regions/{region}",
                 "/v1/mesh/regions/{region}/forfeit", "/v1/mesh/servers", "/v1/mesh/servers/{server}/drain",
+                "/v1/mesh/standby", "/v1/mesh/takeover",
             ],
             paths.Select(path => path.Name).Order(StringComparer.Ordinal));
         Assert.All(paths.SelectMany(path => path.Value.EnumerateObject()), operation => Assert.True(operation.Value.TryGetProperty("summary", out _)));

@@ -39,7 +39,7 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     public string[] Lines => [.. _lines];
 
     /// <summary>Starts them in this process, or as child processes for a test that needs SIGKILL.</summary>
-    public static async Task<CoordinatorCluster> StartAsync(string database, bool asProcesses = false)
+    public static CoordinatorCluster Launch(string database, bool asProcesses = false)
     {
         var cluster = new CoordinatorCluster(database);
         for (var i = 0; i < Size; i++)
@@ -50,6 +50,13 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
                 cluster.Start(i);
         }
 
+        return cluster;
+    }
+
+    /// <summary>The same, and waits for a leader.</summary>
+    public static async Task<CoordinatorCluster> StartAsync(string database, bool asProcesses = false)
+    {
+        var cluster = Launch(database, asProcesses);
         try
         {
             await cluster.UntilAllVoteAsync();

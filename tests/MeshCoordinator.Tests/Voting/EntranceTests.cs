@@ -17,7 +17,8 @@ public sealed class EntranceTests : ICoordinatorPeers, IGenerations, IDisposable
         var folder = new FootingFolder(_disk.FullName);
         var footing = new Footing(Group, folder.BeginLife(), [0, 1, 2]);
         folder.Write(footing);
-        _entrance = new Entrance(self: 0, seats: 3, votersMax: 3, folder, this, this, TimeProvider.System, NullLogger.Instance);
+        _entrance = new Entrance(
+            self: 0, seats: 3, votersMax: 3, folder, this, this, new Standby(false, TimeProvider.System), TimeProvider.System, NullLogger.Instance);
 
         var entry = await _entrance.EnterAsync(TestContext.Current.CancellationToken);
 
@@ -35,7 +36,7 @@ public sealed class EntranceTests : ICoordinatorPeers, IGenerations, IDisposable
         return Task.FromResult<IReadOnlyCollection<Answer>>([new Answer(card, _peer.Hear(self), Invites: false)]);
     }
 
-    Task<ulong?> IGenerations.NextAsync(CancellationToken cancellation) => throw new InvalidOperationException("No log is to be begun.");
+    Task<ActiveMesh?> IGenerations.ReadAsync(CancellationToken cancellation) => throw new InvalidOperationException("No log is to be begun.");
 
     Task<bool> IGenerations.TryBeginAsync(MeshGroup group, CancellationToken cancellation) => throw new InvalidOperationException("No log is to be begun.");
 }

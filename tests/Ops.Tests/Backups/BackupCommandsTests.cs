@@ -47,7 +47,7 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         foreach (var job in jobs)
         {
             var arguments = chart[job].Containers.Concat(chart[job].InitContainers ?? []).Single(container => container.Name == "ops").Args
-                .Where(word => word != "--key-file=/key/backup-key")
+                .Where(word => word is not ("--key-file=/key/backup-key" or "--if-active"))
                 .Select(word => word.Replace("s3:/", buckets, StringComparison.Ordinal).Split('?')[0]);
 
             await BackedUpWorld.UntilUnusedAsync(database);
@@ -57,6 +57,19 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         }
 
         Assert.Equal(copies, Directory.GetFiles(buckets, "*.sql.gpg", SearchOption.AllDirectories).Length);
+    }
+
+    [Theory]
+    [InlineData("map: Healthy\nactive: Unhealthy", 0)]
+    [InlineData("map: Unhealthy\nactive: Healthy", 1)]
+    public async Task A_scheduled_backup_is_left_out_only_in_a_standby(string checks, int backups)
+    {
+        await using var gateway = CannedServer.Json(checks, "503 Service Unavailable");
+        var (database, place) = (await world.CreateAsync(), world.NewPlace());
+
+        var run = await world.OpsAsync("backup", "--database", database, "--to", place, "--if-active", "--gateway", gateway.Address);
+
+        Assert.Equal((0, backups), (run.Code, Directory.GetFiles(place).Length));
     }
 
     [Fact]

@@ -7,6 +7,7 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
@@ -24,11 +25,12 @@ public sealed class FencesTests(BackedUpWorld world) : IClassFixture<BackedUpWor
     {
         var (database, place) = (await world.CreateAsync(), world.NewPlace());
         var old = new IncarnationId(Guid.NewGuid());
+        var mesh = new MeshGroup(Guid.NewGuid(), Generation: 2);
         const ulong Epoch = (2UL << MeshLimits.GenerationShift) + 7;
-        await BackedUpWorld.ExecuteAsync(database, "INSERT INTO mesh_generation (id, generation, mesh) VALUES (1, 2, gen_random_uuid())");
+        await BackedUpWorld.ExecuteAsync(database, $"INSERT INTO mesh_generation (id, generation, mesh) VALUES (1, 2, '{mesh.Id}')");
         await using (var before = NpgsqlDataSource.Create(database))
         {
-            Assert.Equal(old, (await new FenceStore(before).RaiseAsync([Owned(Known, Epoch, old)], default))[Known].Holder.Incarnation);
+            Assert.Equal(old, (await new FenceStore(before).RaiseAsync(mesh, [Owned(Known, Epoch, old)], default))![Known].Holder.Incarnation);
             Assert.Equal(SaveOutcome.Committed, await SaveAsync(before, Known, Epoch, old));
         }
 
@@ -44,7 +46,7 @@ public sealed class FencesTests(BackedUpWorld world) : IClassFixture<BackedUpWor
             foreach (var epoch in (ulong[])[Epoch, Epoch + 1000, (9UL << MeshLimits.GenerationShift) + 1])
             {
                 Assert.Equal(SaveOutcome.Fenced, await SaveAsync(after, region, epoch, old));
-                Assert.True((await fences.RaiseAsync([Owned(region, epoch, old)], default))[region].Holder.Epoch > epoch);
+                Assert.True((await fences.RaiseAsync(mesh, [Owned(region, epoch, old)], default))![region].Holder.Epoch > epoch);
             }
         }
 
@@ -65,10 +67,11 @@ public sealed class FencesTests(BackedUpWorld world) : IClassFixture<BackedUpWor
         var generations = new GenerationStore(after, NullLogger<GenerationStore>.Instance);
         var server = new IncarnationId(Guid.NewGuid());
 
-        var generation = (await generations.NextAsync(default))!.Value;
-        var isBegun = await generations.TryBeginAsync(new MeshGroup(Guid.NewGuid(), generation), default);
+        var generation = (await generations.ReadAsync(default))!.NextGeneration;
+        var mesh = new MeshGroup(Guid.NewGuid(), generation);
+        var isBegun = await generations.TryBeginAsync(mesh, default);
         var region = Owned(Later, (generation << MeshLimits.GenerationShift) + 1, server);
-        var row = (await new FenceStore(after).RaiseAsync([region], default))[Later];
+        var row = (await new FenceStore(after).RaiseAsync(mesh, [region], default))![Later];
 
         Assert.True(isBegun);
         Assert.Equal(new FenceRow(new FormerOwner(region.Epoch, server), null), row);
@@ -89,6 +92,35 @@ public sealed class FencesTests(BackedUpWorld world) : IClassFixture<BackedUpWor
 
         await using var after = NpgsqlDataSource.Create(database);
         Assert.Equal(SaveOutcome.Fenced, await SaveAsync(after, Known, epoch, server));
+    }
+
+    [Fact]
+    public async Task After_a_takeover_only_the_new_mesh_writes()
+    {
+        await using var database = NpgsqlDataSource.Create(await world.CreateAsync());
+        await TakeOverAsync(database);
+    }
+
+    internal static async Task TakeOverAsync(NpgsqlDataSource database)
+    {
+        var (old, server) = (new MeshGroup(Guid.NewGuid(), Generation: 2), new IncarnationId(Guid.NewGuid()));
+        var (fences, generations) = (new FenceStore(database), new GenerationStore(database, NullLogger<GenerationStore>.Instance));
+        var region = Owned(Known, (old.Generation << MeshLimits.GenerationShift) + 1, server);
+        await database.ChangeRowsAsync(FencesSql.LogEverybodyOut, [], default);
+        await database.ChangeRowsAsync(PlayersSql.Insert, [77L, 1L, Array.Empty<byte>(), server.Value], default);
+        await fences.RaiseAsync(old, [region], default);
+        Assert.Equal(SaveOutcome.Committed, await SaveAsync(database, Known, region.Epoch, server));
+        var before = await generations.ReadAsync(default);
+
+        var takeover = await new TakeoverStore(database).TakeOverAsync(Guid.NewGuid(), "ada", default);
+
+        Assert.Equal((before!.AliveAt!.Value, 1), (takeover.AliveAt, takeover.Players));
+        Assert.Contains((Known, "game-server-0"), takeover.Journals);
+        Assert.True((await generations.ReadAsync(default))!.Replaces(old));
+        Assert.Null(await fences.RaiseAsync(old, [], default));
+        Assert.Equal(SaveOutcome.Fenced, await SaveAsync(database, Known, region.Epoch, server));
+        Assert.Equal(SaveOutcome.Fenced, await SaveAsync(database, Later, region.Epoch, server));
+        Assert.NotNull(await fences.RaiseAsync(takeover.Group, [], default));
     }
 
     private static RegionRecord Owned(RegionId region, ulong epoch, IncarnationId owner) =>

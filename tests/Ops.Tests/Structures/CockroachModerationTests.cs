@@ -7,6 +7,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Gateway.Friends;
 using PlanetarySurvival.Gateway.Teleports;
+using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Messages;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
@@ -15,7 +16,7 @@ using static PlanetarySurvival.Ops.Tests.Structures.LitteredWorld;
 
 namespace PlanetarySurvival.Ops.Tests.Structures;
 
-/// <summary>The statements for blocks, mutes, teleports, removals, reports and the history, on the database of deployments.</summary>
+/// <summary>The statements for blocks, mutes, teleports, removals, reports, the history and takeovers, on the database of deployments.</summary>
 [Trait("Tier", "2")]
 public sealed class CockroachModerationTests
 {
@@ -46,6 +47,7 @@ public sealed class CockroachModerationTests
         Assert.Equal(0L, await world.ScalarAsync("SELECT count(*) FROM blocks"));
         Assert.Equal(1L, await world.ScalarAsync("SELECT count(*) FROM mutes"));
         Assert.Equal(1, await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [DateTime.UtcNow.AddYears(99), 10L], default));
+        await FencesTests.TakeOverAsync(database);
     }
 
     private static async Task ReportAsync(LitteredWorld world)

@@ -25,11 +25,18 @@ groups:
           summary: "No metrics are received from {{ with $labels.instance }}{{ . }}{{ else }}any {{ $labels.job }}{{ end }}."
 
       - alert: NoLeader
-        expr: (sum(coordinator_is_leader) or vector(0)) == 0
+        expr: (sum(coordinator_is_leader) or vector(0)) == 0 unless max(coordinator_standby) == 1
         for: 30s
         labels: { severity: critical }
         annotations:
           summary: "The coordinators have no leader: regions cannot fail over."
+
+      # Only a standby cluster can report the loss of the cluster that has the world.
+      - alert: ActiveMeshSilent
+        expr: max(coordinator_active_mesh_silent_seconds) > 60
+        labels: { severity: critical }
+        annotations:
+          summary: "The active mesh has not written to the database for {{ $value | humanizeDuration }}. This standby can take over."
 
       - alert: DatabaseAway
         expr: health_check_status{check="database"} < 2

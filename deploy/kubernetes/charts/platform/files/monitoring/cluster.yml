@@ -39,7 +39,7 @@ groups:
           min by (namespace, job, instance) (capacity_available{job="cockroachdb"} and capacity{job="cockroachdb"} > 0)
             or min by (namespace, instance) (label_replace(
               kubelet_volume_stats_available_bytes{
-                persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+                persistentvolumeclaim=~"data-(backup-store|redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
               "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
 
       - record: data_volume_size_bytes
@@ -47,5 +47,5 @@ groups:
           min by (namespace, job, instance) (capacity{job="cockroachdb"} > 0)
             or min by (namespace, instance) (label_replace(
               kubelet_volume_stats_capacity_bytes{
-                persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+                persistentvolumeclaim=~"data-(backup-store|redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
               "instance", "$1", "persistentvolumeclaim", "data-(.+)"))

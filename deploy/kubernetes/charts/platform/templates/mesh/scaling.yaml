@@ -19,15 +19,11 @@ gateway:
   utilisation: { cpu: 70 }
   down: { stabilizationWindowSeconds: 600, policies: [{ type: Pods, value: 1, periodSeconds: 120 }] }
 {{- end }}
-{{- if and .Values.standby (ne .Values.scaling.provider "keda") }}{{ fail "platform.standby requires platform.scaling.provider: keda." }}{{ end }}
 {{- range $role, $rule := include "platform.scaling" . | fromYaml }}
 {{- $pods := get $.Values.scaling $role | default (dict "min" $.Values.coordinators "max" $.Values.coordinators) }}
 {{- $behavior := dict "scaleUp" (dict "stabilizationWindowSeconds" 60) "scaleDown" $rule.down }}
 {{- if eq $.Values.scaling.provider "keda" }}
 {{ include "platform.object" (list $ $role "keda.sh/v1alpha1/ScaledObject") }}
-  {{- if $.Values.standby }}
-  annotations: { autoscaling.keda.sh/paused-replicas: "0" }
-  {{- end }}
 spec:
   scaleTargetRef: { apiVersion: apps/v1, kind: {{ $rule.kind }}, name: {{ $role }} }
   minReplicaCount: {{ $pods.min }}

@@ -1,0 +1,68 @@
+using PlanetarySurvival.Ops.Coordinators;
+
+namespace PlanetarySurvival.Ops.Tests;
+
+public sealed class TakeoverCommandTests
+{
+    private const string Mesh = "/coordinator/v1/mesh";
+    private readonly List<string> _asked = [];
+
+    [Fact]
+    public async Task It_waits_for_silence_says_what_is_lost_and_ends_only_when_regions_and_gateway_are_open()
+    {
+        await using var gateway = CannedServer.Json(request => (request, Count(request)) switch
+        {
+            ($"GET {Mesh}/standby", var times) => Standby(isStandby: true, servers: 2, isSilent: times > 1),
+            ($"PUT {Mesh}/takeover?by=ada%20b&force=False", 1) => """
+                {"last_alive_at":"2027-01-06T10:00:00Z","players":7,"journals":[{"region":"0:1,4,0","server":"game-server-1"}]}
+                """,
+            ($"GET {Mesh}/regions", > 1 and var times) => Regions(isOpen: times > 2),
+            ("GET /ready", > 1) => "",
+            _ => null,
+        });
+
+        var (code, output, errors) = await RunAsync("--by", "ada b", "--gateway", gateway.Address);
+
+        Assert.Equal((0, ""), (code, errors));
+        Assert.Contains("last heard at 2027-01-06 10:00:00Z, with 7 players", output);
+        Assert.EndsWith("on game-server-1: 0:1,4,0\nPlayers can log in here.\n", output);
+        Assert.StartsWith("PUT", _asked[2]);
+        Assert.Equal(2, _asked.Count(request => request == "GET /ready"));
+    }
+
+    [Theory]
+    [InlineData(true, "--check", "can take over, with 2 game servers. The active mesh is running.")]
+    [InlineData(false, "--force", "has the world already")]
+    public async Task A_check_and_a_repetition_change_nothing(bool isStandby, string option, string said)
+    {
+        await using var gateway = CannedServer.Json(request => (request, Count(request)) switch
+        {
+            ($"GET {Mesh}/standby", _) => Standby(isStandby, servers: 2, isSilent: false),
+            ($"GET {Mesh}/regions", _) => Regions(isOpen: true),
+            _ => "",
+        });
+
+        var (code, output, _) = await RunAsync(option, "--gateway", gateway.Address);
+
+        Assert.Equal(0, code);
+        Assert.Contains(said, output);
+        Assert.All(_asked, request => Assert.StartsWith("GET", request));
+    }
+
+    private static string Standby(bool isStandby, int servers, bool isSilent) =>
+        $$"""{"is_standby":{{isStandby}},"servers":{{servers}},"is_active_mesh_silent":{{isSilent}}}""".ToLowerInvariant();
+
+    private static string Regions(bool isOpen) => $$"""
+        [{"id":"0:1,4,0","epoch":3,"owner":"a","backup":null,"backup_synced":false,"open":{{isOpen}},"moving":false,"players":0,
+          "dividing":false,"uniting":false}]
+        """.ToLowerInvariant();
+
+    private static Task<OpsRun> RunAsync(params string[] args) => OpsRun.OfAsync(CoordinatorCommands.Create, ["takeover", .. args]);
+
+    /// <summary>Notes a request, and returns how often it has come.</summary>
+    private int Count(string request)
+    {
+        _asked.Add(request);
+        return _asked.Count(earlier => earlier == request);
+    }
+}
