@@ -33,6 +33,11 @@ internal static class BackupCommands
         Description = "Does nothing if the gateway says that its cluster is a standby. For schedules that every cluster has.",
     };
 
+    private static readonly Option<string?> IfFile = new("--if-file")
+    {
+        Description = "Does nothing unless this file exists. For a hook that also runs before the first deployment.",
+    };
+
     private static readonly Option<string> From = new("--from") { Description = $"The backup location: {BackupPlace.Forms}.", Required = true };
 
     private static readonly Argument<string?> Name = new("name")
@@ -125,9 +130,11 @@ internal static class BackupCommands
 
         // A gateway that does not answer is no reason to go without backups.
         Command Scheduled(Command command, Func<ParseResult, CancellationToken, Task> act) =>
-            Running(command.Asking([IfActive, MeshApi.Gateway]), async (parsed, cancellation) =>
+            Running(command.Asking([IfActive, IfFile, MeshApi.Gateway]), async (parsed, cancellation) =>
             {
-                if (parsed.GetValue(IfActive) && await GatewayProbe.ReadAsync(parsed, cancellation) == GatewayState.Standby)
+                if (parsed.GetValue(IfFile) is { } file && !File.Exists(file))
+                    Say($"Nothing to do: {file} does not exist.");
+                else if (parsed.GetValue(IfActive) && await GatewayProbe.ReadAsync(parsed, cancellation) == GatewayState.Standby)
                     Say("Nothing to do: this cluster is a standby.");
                 else
                     await act(parsed, cancellation);

@@ -6,7 +6,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Disasters;
 
-/// <summary>Follows "A cloud region is lost" in docs/recovery.md: all programs die, and only the database and the secrets remain.</summary>
+/// <summary>All programs die and lose their disks, and no standby takes over. Only the database and the secrets remain.</summary>
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
 [Trait("Tier", "2")]

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Disasters;
@@ -12,11 +13,11 @@ namespace PlanetarySurvival.Integration.Tests.Disasters;
 [Trait("Run", "Soak")]
 public sealed class TakeoverTests(ITestOutputHelper output)
 {
+    // Near the spawn and at sea, where no crawler kills them.
     private static readonly Dictionary<string, Spawn> Players = new()
     {
         ["north"] = Spawn.At(20, 20),
         ["neighbour"] = Spawn.At(-20, -20),
-        ["south"] = Spawn.Below(500, -8000, 500),
         ["east"] = Spawn.Below(8000, 900, 700),
     };
 
@@ -45,7 +46,7 @@ public sealed class TakeoverTests(ITestOutputHelper output)
         await UntilStandbyAsync(standby);
         await GatherAsync(walkers);
         await lost.UntilSavedAsync(Wait.Limit);
-        var carried = walkers.Select(walker => walker.Read(client => client.Inventory)).ToArray();
+        var saved = Array.ConvertAll(walkers, StateOf);
         string[] programs = [.. lost.Members, "gateway"];
         var processes = Array.ConvertAll(programs, program => lost.Signal(program, "STOP"));
         await Task.WhenAll(walkers.Select(walker => walker.DisposeAsync().AsTask()));
@@ -56,8 +57,8 @@ public sealed class TakeoverTests(ITestOutputHelper output)
         output.WriteLine($"{report}All play {clock.Elapsed.TotalSeconds:0.0} s after the command.");
 
         Assert.Contains($"with {Players.Count} players in the world", report, StringComparison.Ordinal);
-        Assert.All(Players.Values, spawn => Assert.Contains($" {spawn.Region}", report, StringComparison.Ordinal));
-        Assert.Equal(carried, walkers.Select(walker => walker.Read(client => client.Inventory)));
+        Assert.All(saved, state => Assert.Contains($" {state.Region}", report, StringComparison.Ordinal));
+        Assert.Equal(saved, walkers.Select(StateOf));
         Assert.Contains("has the world already", await standby.OpsAsync("takeover"), StringComparison.Ordinal);
 
         var pauses = Array.ConvertAll(walkers, WatchAcknowledgements);
@@ -70,6 +71,8 @@ public sealed class TakeoverTests(ITestOutputHelper output)
         Assert.DoesNotContain(standby.LoggedLines("mesh-coordinator"), line => line.Contains("conflicts with", StringComparison.Ordinal));
         return walkers;
     }
+
+    private static (RegionId Region, Inventory Carried) StateOf(Walker walker) => walker.Read(client => (client.Region, client.Inventory));
 
     private static async Task UntilStandbyAsync(MeshApplication mesh)
     {

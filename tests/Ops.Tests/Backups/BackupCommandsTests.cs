@@ -46,7 +46,10 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         var (database, buckets) = (await world.CreateAsync(), world.NewPlace());
         foreach (var job in jobs)
         {
-            var arguments = chart[job].Containers.Concat(chart[job].InitContainers ?? []).Single(container => container.Name == "ops").Args
+            // The hook's name ends with a hash.
+            var pod = chart.GetValueOrDefault(job) ?? chart.Single(one => one.Key.StartsWith(job, StringComparison.Ordinal)).Value;
+            var arguments = pod.Containers.Concat(pod.InitContainers ?? []).Single(container => container.Name == "ops").Args
+                .Select(word => word.StartsWith("--if-file=", StringComparison.Ordinal) ? $"--if-file={Environment.ProcessPath}" : word)
                 .Where(word => word is not ("--key-file=/key/backup-key" or "--if-active"))
                 .Select(word => word.Replace("s3:/", buckets, StringComparison.Ordinal).Split('?')[0]);
 
@@ -57,6 +60,14 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         }
 
         Assert.Equal(copies, Directory.GetFiles(buckets, "*.sql.gpg", SearchOption.AllDirectories).Length);
+    }
+
+    [Fact]
+    public async Task A_backup_that_depends_on_a_missing_file_needs_neither_key_nor_database()
+    {
+        var run = await world.OpsAsync("backup", "--to=s3://absent", "--database=Host=127.0.0.1;Port=1", "--if-file=absent");
+
+        Assert.Equal((0, ""), (run.Code, run.Errors));
     }
 
     [Theory]
