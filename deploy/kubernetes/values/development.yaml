@@ -12,6 +12,7 @@ platform:
     mesh-coordinator: { cpu: 100m, memory: 256Mi, storage: 1Gi }
     gateway: { cpu: 100m, memory: 256Mi }
     cockroachdb: { cpu: 200m, memory: 1Gi, memoryMax: 2Gi, storage: 10Gi }
+    backup-store: { cpu: 20m, memory: 128Mi, storage: 20Gi }
     redis: { cpu: 20m, memory: 64Mi, storage: 1Gi }
     prometheus: { cpu: 50m, memory: 256Mi, storage: 5Gi }
     grafana: { cpu: 50m, memory: 128Mi, storage: 1Gi }

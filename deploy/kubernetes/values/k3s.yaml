@@ -1,4 +1,5 @@
 # One k3s machine with four cores and 8 GiB. Set front.edgeHost, and open UDP 7777 and TCP 80, 443 and 8443 in the machine's firewall.
+# Players log in by HTTPS, which needs a domain and a certificate (docs/deploy.md). In a private network, front.plainHttp does without.
 platform:
   front:
     edgeHost: YOUR-ADDRESS
@@ -18,6 +19,7 @@ platform:
     mesh-coordinator: { cpu: 100m, memory: 256Mi, storage: 1Gi }
     gateway: { cpu: 100m, memory: 256Mi }
     cockroachdb: { cpu: 200m, memory: 1Gi, memoryMax: 2Gi, storage: 10Gi }
+    backup-store: { cpu: 20m, memory: 128Mi, storage: 20Gi }
     redis: { cpu: 20m, memory: 64Mi, storage: 1Gi }
     prometheus: { cpu: 50m, memory: 256Mi, storage: 5Gi }
     grafana: { cpu: 50m, memory: 128Mi, storage: 1Gi }

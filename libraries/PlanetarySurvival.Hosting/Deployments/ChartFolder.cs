@@ -12,7 +12,7 @@ internal sealed partial class ChartFolder(string deploy, string chart)
 {
     /// <summary>Adds the platform's chart, the monitoring files and the values files. If Helm is installed, also renders production for review.</summary>
     /// <exception cref="DistributedApplicationException">Helm refuses the chart.</exception>
-    public void Complete()
+    public void Complete(IEnumerable<string> services)
     {
         var (home, platform) = (Path.Combine(deploy, "kubernetes"), Path.Combine("charts", "platform"));
         Mirror(Path.Combine(home, platform), Path.Combine(chart, platform), _ => true);
@@ -22,6 +22,8 @@ internal sealed partial class ChartFolder(string deploy, string chart)
         Write(description, VersionLine().Replace(File.ReadAllText(description), $"version: {ProductVersion.Text}"));
         var settings = SettingNames.All.Select(name => $"{name.Replace(":", "__")}\n").Order(StringComparer.Ordinal);
         Write(Path.Combine(chart, platform, "files", "settings.txt"), string.Concat(settings));
+        var types = File.ReadAllText(Path.Combine(chart, platform, "files", "known-values.yaml"));
+        Write(Path.Combine(chart, platform, ValuesSchema.FileName), ValuesSchema.OfPlatform(types, services));
 
         // Helm prints only the notes of the top chart.
         Write(Path.Combine(chart, "templates", "NOTES.txt"), "{{ include \"platform.notes\" . }}\n");

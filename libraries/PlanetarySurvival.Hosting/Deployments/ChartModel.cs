@@ -11,7 +11,7 @@ internal sealed class ChartModel
     [
         "game-server", "mesh-coordinator", "gateway", "ops", "redis", "cockroachdb", "prometheus", "alertmanager", "grafana", "kibana",
         "elasticsearch", "fluent-bit", "node-exporter", "kube-state-metrics", "others", "anybody", "api-server", "database", "dns",
-        "external", "ingress", "internet", "keda", "metadata", "monitoring", "nodes", "sign-in",
+        "external", "ingress", "internet", "keda", "metadata", "monitoring", "nodes", "sign-in", "backup-store",
     ];
 
     private readonly PlanetaryMeshResource _mesh;

@@ -69,11 +69,7 @@ internal sealed class ChartWriter(string folder, DistributedApplicationExecution
     private void WriteCheck(List<KubernetesResource> programs)
     {
         Save(Path.Combine(folder, "templates", "checks", "first", "run.yaml"), "{{- include \"platform.checkPrograms\" . }}\n");
-        Save(Path.Combine(folder, "files", "known-values.yaml"), Yaml(JsonSerializer.Serialize(new
-        {
-            parameters = programs.ToDictionary(one => one.Key, one => new Dictionary<string, string> { [$"{one.Key}_image"] = "text" }),
-            config = programs.ToDictionary(one => one.Key, one => one.Settings.Keys.ToDictionary(name => name, _ => "text")),
-        })));
+        Save(Path.Combine(folder, ValuesSchema.FileName), ValuesSchema.OfPrograms(programs));
     }
 
     private static void WriteTemplates(string folder, KubernetesResource objects)

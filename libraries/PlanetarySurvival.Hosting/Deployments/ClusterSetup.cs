@@ -39,7 +39,7 @@ internal static partial class ClusterSetup
         async Task WriteChartAsync(PipelineStepContext step)
         {
             await new ChartWriter(chart, step.ExecutionContext).WriteAsync(model.Value, step.CancellationToken);
-            new ChartFolder(BuiltPrograms.DeployFolder(builder.AppHostAssembly), chart).Complete();
+            new ChartFolder(BuiltPrograms.DeployFolder(builder.AppHostAssembly), chart).Complete(model.Value.Services);
             step.Logger.Say($"Wrote the chart to {chart}.");
             SayWhatIsLeftOut(step, model.Value, mesh);
         }

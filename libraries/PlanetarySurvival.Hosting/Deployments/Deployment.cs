@@ -36,9 +36,6 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
             _supplied[key] = Encoding.UTF8.GetBytes(text ?? "");
         }
 
-        // A new world runs the game at once, as it does locally. This file comes first, so that the user's can override it.
-        if (_installed is null)
-            _valuesFiles.Add(Path.Combine(chart, "values", "new-world.yaml"));
         _valuesFiles.AddRange(_settings.ValuesFiles(builder.AppHostDirectory, chart));
         try
         {
@@ -71,13 +68,12 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
         // The backup before an upgrade needs the secrets. At an install, the chart first has to create their namespace.
         if (_installed is not null)
             await SupplyAsync(_installed["platform"]!);
-        step.Logger.Say(_installed is null ? "Installing the chart." : "Upgrading the chart, after a backup if backups are configured.");
+        step.Logger.Say(_installed is null ? "Installing the chart." : "Upgrading the chart, after a backup.");
         await UpgradeAsync($"--timeout={(int)_settings.Timeout.TotalMinutes}m");
         var platform = (await ReadValuesAsync())["platform"]!;
         await SupplyAsync(platform);
 
-        if ((bool?)platform["standby"] is not true)
-            await new Rollout(platform, [.. model.Projects.Select(one => one.Name)]).WaitAsync(_cluster, _settings.Timeout, step.Logger);
+        await new Rollout(platform, [.. model.Projects.Select(one => one.Name)]).WaitAsync(_cluster, _settings.Timeout, step.Logger);
         step.Logger.Say(await _cluster.HelmAsync(["get", "notes", _settings.Release]));
         step.Summary.Add("Cluster", $"{_cluster}");
         step.Summary.Add("Release", $"{_settings.Release}, with the images {_settings.Tag}");

@@ -23,9 +23,10 @@ pullSecrets: []
 
 # Additional settings for all services, as environment variables, such as Planet__RadiusMetres: "16000" or Cluster__CalmFor: "00:15:00".
 # Whole numbers arrive as typed. Quote what YAML would read differently, such as "1.10" or "010".
+# Game__ActivateInNewWorld is "true" unless it is set here, so that a new world runs its game.
 settings: {}
 
-# True for a standby cluster, which runs its database nodes but no game servers, coordinators or gateways. Requires scaling.provider: keda.
+# True for a standby cluster, whose mesh waits until deploy/takeover gives it the world.
 standby: false
 
 # An update of the coordinators or the database is refused while one of their pods is not ready. To mend such pods by an update, name them here,
@@ -52,6 +53,9 @@ front:
   ingress: true
   # True makes the Ingress answer for any host, such as a bare IP address.
   anyHost: false
+  # True makes the Ingress answer plain HTTP instead of redirecting it. Passwords and tickets then cross the network unencrypted.
+  # If this is not set, only an installation that serves plain HTTP already goes on doing so, until it has a certificate.
+  plainHttp: null
   # Defaults to the cluster's default ingress class.
   ingressClass: ""
   ingressAnnotations: {}
@@ -102,6 +106,9 @@ scaling:
 database:
   # CockroachDB nodes: 3 to 5, or 1 for development. For an external database, set 0, `connection` and networks.database.
   replicas: 3
+  # Several nodes need a licence, which a new install must declare, unless the secret store has database-licence.
+  # secret: you create the secret database-licence with a key of that name. none: a trial, which CockroachDB throttles after a week.
+  licence: ""
   # The connection string, without the password. The secret mesh-tls is mounted at /trust.
   connection: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key"
   # An installed CockroachDB 25.2 stays on that version until this is true. There is no way back: see docs/upgrading.md.
@@ -113,9 +120,14 @@ database:
   initialise: true
 
 backups:
-  # Backup locations, such as s3://BUCKET/planet. Add a second one for a copy in another cloud region. If empty, no backups are made.
+  # Backup locations, such as s3://BUCKET/planet. Add a second one for a copy in another cloud region. Each may have its own ?QUERY.
+  # If empty, the chart's database is backed up to a volume in the cluster (sizes.backup-store), which does not survive the cluster's loss.
   places: []
-  # The query string with which the CockroachDB nodes authenticate to these locations. `accounts` sets their cloud identity.
+  # True states that you have copies of backup-key and account-keys outside the cluster. `places` needs it, unless a secret store has them.
+  keysCopied: false
+  # True states that an external database has backups of its own. A new install with one needs this or `places`.
+  byDatabase: false
+  # The query string with which the CockroachDB nodes authenticate to a location that has none of its own. `accounts` sets their cloud identity.
   query: "?AUTH=implicit"
   # Without a cloud identity: a secret in the namespace whose keys become environment variables of whatever writes the backups, such as AWS_ACCESS_KEY_ID.
   credentials: ""
@@ -164,10 +176,13 @@ monitoring:
   # Fluent Bit's output. With `elasticsearch: true`, logs go to the chart's own Elasticsearch instead, which comes with Kibana.
   logs: { name: stdout, format: json_lines }
   elasticsearch: false
+  # That Elasticsearch deletes a day's logs after so many days.
+  logDays: 14
 
 images:
   ops: ops:latest
   cockroachdb: docker.io/cockroachdb/cockroach:v25.4.14
+  backup-store: docker.io/chrislusf/seaweedfs:4.18
   redis: docker.io/library/redis:8.2
   haproxy: docker.io/library/haproxy:3.2
   prometheus: docker.io/prom/prometheus:v3.13.2
@@ -185,6 +200,7 @@ sizes:
   mesh-coordinator: { cpu: "1", cpuMax: "2", memory: 2Gi, memoryMax: 4Gi, storage: 10Gi }
   gateway: { cpu: 500m, cpuMax: "2", memory: 512Mi, memoryMax: 2Gi }
   cockroachdb: { cpu: "2", cpuMax: "4", memory: 8Gi, memoryMax: 16Gi, storage: 100Gi }
+  backup-store: { cpu: 50m, cpuMax: "1", memory: 256Mi, memoryMax: 2Gi, storage: 200Gi }
   redis: { cpu: 500m, cpuMax: "1", memory: 2Gi, memoryMax: 4Gi, storage: 20Gi }
   prometheus: { cpu: "1", cpuMax: "2", memory: 4Gi, memoryMax: 8Gi, storage: 100Gi }
   grafana: { cpu: 500m, cpuMax: "1", memory: 1Gi, memoryMax: 2Gi, storage: 10Gi }

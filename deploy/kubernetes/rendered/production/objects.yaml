@@ -717,6 +717,7 @@ metadata:
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
 data:
+  Game__ActivateInNewWorld: "true"
   Monitoring__AlertManager: "http://alertmanager.monitoring:9093"
   Monitoring__Grafana: "http://grafana.monitoring:3000"
   Monitoring__Prometheus: "http://prometheus.monitoring:9090"
@@ -2166,6 +2167,15 @@ data:
                     persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
                   "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
 ---
+# Source: planetary-survival/charts/platform/templates/stores/backups.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: backup-access
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+data: { "3017ea878ebcca50": "" }
+---
 # Source: planetary-survival/charts/platform/templates/stores/redis.yaml
 apiVersion: v1
 kind: ConfigMap
@@ -2983,7 +2993,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "2d4310b2b9f23974df9b3227656eb256fa855462f52626870c0e76439072d67f"
+        planetary-survival/settings: "72cf446c7c7c56db3a376dd650d2f311f6b936eb591e1bbdc39d8d8bdae59c45"
         planetary-survival/monitoring: "helm monitoring"
       labels:
         app.kubernetes.io/name: "planetary-survival"
@@ -3506,7 +3516,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "1af8b0eaa261a5d846432e6e24aa7fdda3e830acd37d9382eb05764504303b10"
+        planetary-survival/settings: "05b081d900955b030e8bdebd85114ba65a15894e1bab74eb04cd118bcdf8bcf6"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "game-server"
@@ -3730,7 +3740,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "6e4032b0bf22ef6ece67f31784449eee1717e820ca29548b914af0f2d039f4d3"
+        planetary-survival/settings: "c0f9f007c460c227632faefb31a2cd81dd784fb36538e0169bb3517c0d49bb29"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "mesh-coordinator"
@@ -3899,7 +3909,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-30e3f88c
+  name: cockroachdb-init-7c469aca
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3935,7 +3945,7 @@ spec:
               rows() { sql --format=tsv --execute="$1" | tail -n +2; }
               literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
             
-              until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+              until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                 echo "$said"
                 sleep 5
               done
@@ -3943,6 +3953,7 @@ spec:
               # First, because a cluster without a licence may be throttled already.
               [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
               [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+              [ -z "${ONLY_LICENCE:-}" ] || exit 0
             
               # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
               if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -3956,9 +3967,11 @@ spec:
               fi
             
               # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
-              if [ "$CREATE_WORLD" != true ]; then
-                found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
-                [ -n "$found" ] || exit 0
+              found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+              [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+              if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                echo "No world was created. $LICENCE_CHOICES" >&2
+                exit 1
               fi
             
               sql <<END
@@ -4026,6 +4039,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - backup
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --incremental
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/planet/daily?AUTH=implicit"
@@ -4075,6 +4090,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - backup
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --keep-days=30
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/planet/daily?AUTH=implicit"
@@ -4124,6 +4141,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - backup
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --keep-days=90
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/planet/weekly?AUTH=implicit"
@@ -4173,6 +4192,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - verify
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --key-file=/key/backup-key
                 - "--from=s3://YOUR-BUCKET/planet/daily?AUTH=implicit"
               env:
@@ -4183,6 +4204,108 @@ spec:
             - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
             - { name: tmp, emptyDir: {} }
 ---
+# Source: planetary-survival/charts/platform/templates/stores/cockroachdb.yaml
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: database-licence
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+spec:
+  schedule: "10 * * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: 600
+      template:
+        metadata:
+          labels: { planetary-survival/role: ops }
+        spec:
+          serviceAccountName: ops
+          enableServiceLinks: false
+          securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
+          restartPolicy: Never
+          containers:
+            - name: licence
+              image: docker.io/cockroachdb/cockroach:v25.4.14
+              imagePullPolicy: IfNotPresent
+              resources:
+                requests: { cpu: "20m", memory: 64Mi }
+                limits: { cpu: "1", memory: 512Mi }
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities: { drop: [ALL] }
+                readOnlyRootFilesystem: true
+              command:
+                - bash
+                - -c
+                - |
+                  PATH=/cockroach:$PATH
+                  # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
+                  set -euo pipefail
+                  : "${PASSWORD:?The secret database-password is empty.}"
+                  sql() { cockroach sql "$@"; }
+                  rows() { sql --format=tsv --execute="$1" | tail -n +2; }
+                  literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
+                
+                  until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                    echo "$said"
+                    sleep 5
+                  done
+                
+                  # First, because a cluster without a licence may be throttled already.
+                  [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
+                  [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                  [ -z "${ONLY_LICENCE:-}" ] || exit 0
+                
+                  # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
+                  if [ "$REPLICATION_FACTOR" -gt 1 ]; then
+                    rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
+                      if [ "$zone" = "RANGE default" ]; then
+                        [ "$factor" -ge "$REPLICATION_FACTOR" ] || echo "ALTER $zone CONFIGURE ZONE USING num_replicas = $REPLICATION_FACTOR;"
+                      elif [[ $factor == 1 && $zone =~ ^(RANGE\ |DATABASE\ system$|TABLE\ system\.) ]]; then
+                        echo "ALTER $zone CONFIGURE ZONE USING num_replicas = 5;"
+                      fi
+                    done | sql
+                  fi
+                
+                  # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+                  found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                  [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+                  if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                    echo "No world was created. $LICENCE_CHOICES" >&2
+                    exit 1
+                  fi
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
+              env:
+                - { name: COCKROACH_CERTS_DIR, value: /trust }
+                - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
+                - { name: INITIALISE, value: "true" }
+                - { name: CREATE_WORLD, value: "false" }
+                - { name: REPLICATION_FACTOR, value: "5" }
+                - { name: ONLY_LICENCE, value: "true" }
+                - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
+                - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
+              volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
+          volumes:
+            - { name: tmp, emptyDir: {} }
+            - { name: licence, secret: { secretName: database-licence, optional: true } }
+            - name: root
+              secret:
+                secretName: root-tls
+                defaultMode: 288
+                items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: client.root.crt }, { key: tls.key, path: client.root.key }]
+---
 # Source: planetary-survival/charts/platform/templates/stores/restore.yaml
 apiVersion: batch/v1
 kind: CronJob
@@ -4191,8 +4314,7 @@ metadata:
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
   annotations:
-    planetary-survival/places: "s3://YOUR-BUCKET/planet s3://YOUR-BUCKET-IN-ANOTHER-REGION/planet"
-    planetary-survival/query: "?AUTH=implicit"
+    planetary-survival/places: "s3://YOUR-BUCKET/planet?AUTH=implicit s3://YOUR-BUCKET-IN-ANOTHER-REGION/planet?AUTH=implicit"
     planetary-survival/scaling: keda
 spec:
   suspend: true
@@ -4231,7 +4353,7 @@ spec:
                   rows() { sql --format=tsv --execute="$1" | tail -n +2; }
                   literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
                 
-                  until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                  until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                     echo "$said"
                     sleep 5
                   done
@@ -4239,6 +4361,7 @@ spec:
                   # First, because a cluster without a licence may be throttled already.
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                  [ -z "${ONLY_LICENCE:-}" ] || exit 0
                 
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4252,9 +4375,11 @@ spec:
                   fi
                 
                   # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
-                  if [ "$CREATE_WORLD" != true ]; then
-                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
-                    [ -n "$found" ] || exit 0
+                  found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                  [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+                  if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                    echo "No world was created. $LICENCE_CHOICES" >&2
+                    exit 1
                   fi
                 
                   sql <<END
@@ -4317,7 +4442,7 @@ spec:
                   rows() { sql --format=tsv --execute="$1" | tail -n +2; }
                   literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
                 
-                  until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                  until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                     echo "$said"
                     sleep 5
                   done
@@ -4325,6 +4450,7 @@ spec:
                   # First, because a cluster without a licence may be throttled already.
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                  [ -z "${ONLY_LICENCE:-}" ] || exit 0
                 
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4338,9 +4464,11 @@ spec:
                   fi
                 
                   # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
-                  if [ "$CREATE_WORLD" != true ]; then
-                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
-                    [ -n "$found" ] || exit 0
+                  found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                  [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+                  if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                    echo "No world was created. $LICENCE_CHOICES" >&2
+                    exit 1
                   fi
                 
                   sql <<END
@@ -4380,7 +4508,7 @@ metadata:
   name: gateway
   namespace: planetary-survival
   labels: { planetary-survival/role: gateway }
-  annotations: {"alb.ingress.kubernetes.io/ssl-policy":"ELBSecurityPolicy-TLS13-1-3-2021-06","haproxy-ingress.github.io/ssl-options-host":"ssl-min-ver TLSv1.3","nginx.ingress.kubernetes.io/ssl-ciphers":"PSK-AES256-GCM-SHA384","projectcontour.io/tls-minimum-protocol-version":"1.3"}
+  annotations: {"alb.ingress.kubernetes.io/listen-ports":"[{\"HTTP\": 80}, {\"HTTPS\": 443}]","alb.ingress.kubernetes.io/ssl-policy":"ELBSecurityPolicy-TLS13-1-3-2021-06","alb.ingress.kubernetes.io/ssl-redirect":"443","appgw.ingress.kubernetes.io/ssl-redirect":"true","haproxy-ingress.github.io/ssl-options-host":"ssl-min-ver TLSv1.3","haproxy-ingress.github.io/ssl-redirect":"true","haproxy.org/ssl-redirect":"true","ingress.cilium.io/force-https":"enabled","ingress.kubernetes.io/force-ssl-redirect":"true","kubernetes.io/ingress.allow-http":"false","nginx.ingress.kubernetes.io/force-ssl-redirect":"true","nginx.ingress.kubernetes.io/ssl-ciphers":"PSK-AES256-GCM-SHA384","projectcontour.io/tls-minimum-protocol-version":"1.3","traefik.ingress.kubernetes.io/router.tls":"true"}
 spec:
   tls:
     - secretName: gateway-tls
@@ -4683,10 +4811,10 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: backup-before-deployment
+  name: backup-before-deployment-1731a752
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
-  annotations: { helm.sh/hook: pre-upgrade }
+  annotations: { helm.sh/hook: pre-upgrade, helm.sh/hook-weight: "5" }
 spec:
   activeDeadlineSeconds: 10800
   backoffLimit: 2
@@ -4695,12 +4823,14 @@ spec:
       labels:
         planetary-survival/role: ops
     spec:
+      automountServiceAccountToken: false
       containers:
       - args:
         - backup
         - --keep-days=7
         - --key-file=/key/backup-key
         - --to=s3://YOUR-BUCKET/planet/deployments?AUTH=implicit
+        - --if-file=/access/3017ea878ebcca50
         env:
         - name: ConnectionStrings__world
           value: Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL
@@ -4729,6 +4859,8 @@ spec:
           name: trust
         - mountPath: /tmp
           name: tmp
+        - mountPath: /access
+          name: access
       enableServiceLinks: false
       restartPolicy: Never
       securityContext:
@@ -4739,17 +4871,23 @@ spec:
         runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
-      serviceAccountName: ops
       volumes:
       - name: key
         secret:
           items:
           - key: backup-key
             path: backup-key
+          optional: true
           secretName: mesh-secrets
       - name: trust
         secret:
           defaultMode: 288
+          optional: true
           secretName: root-tls
       - emptyDir: {}
         name: tmp
+      - configMap:
+          name: backup-access
+          optional: true
+        name: access
+  ttlSecondsAfterFinished: 86400

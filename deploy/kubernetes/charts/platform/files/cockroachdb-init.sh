@@ -5,7 +5,7 @@ sql() { cockroach sql "$@"; }
 rows() { sql --format=tsv --execute="$1" | tail -n +2; }
 literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
 
-until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
   echo "$said"
   sleep 5
 done
@@ -13,6 +13,7 @@ done
 # First, because a cluster without a licence may be throttled already.
 [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
 [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+[ -z "${ONLY_LICENCE:-}" ] || exit 0
 
 # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
 if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -26,9 +27,11 @@ if [ "$REPLICATION_FACTOR" -gt 1 ]; then
 fi
 
 # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
-if [ "$CREATE_WORLD" != true ]; then
-  found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
-  [ -n "$found" ] || exit 0
+found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+[[ -n $found || $CREATE_WORLD == true ]] || exit 0
+if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+  echo "No world was created. $LICENCE_CHOICES" >&2
+  exit 1
 fi
 
 sql <<END

@@ -1,5 +1,6 @@
-# Every key of values.yaml, and what it takes. templates/checks/_values.tpl explains the types. The key "*" stands for any other name
-# that does not look like a typing error.
+# Every key of values.yaml, and what it takes. `./build publish` generates values.schema.json from this file.
+# The types: text, quoted (text that YAML must not read as a number), flag, MIN..MAX, a choice A|B, name, host, registry, range, quantity, any,
+# and [TYPE] for a list. The key "*" stands for any other name, and "ROLE" for each role of the chart and each service of the application.
 namespace: name
 monitoringNamespace: name
 createNamespaces: flag
@@ -23,6 +24,7 @@ front:
   queryService: NodePort|LoadBalancer|ClusterIP
   ingress: flag
   anyHost: flag
+  plainHttp: flag
   ingressClass: text
   ingressAnnotations: *texts
   ingressTls13: flag
@@ -45,8 +47,16 @@ scaling:
   game-server: { min: 2..10000, max: 2..10000 }
   gateway: &pods { min: 0..10000, max: 1..10000 }
   mesh-coordinator: *pods
-database: { replicas: 0..1000, connection: text, upgrade: flag, locality: text, clusterDomain: text, join: [text], initialise: flag }
-backups: { places: [text], query: text, credentials: text, port: 0..65535 }
+database:
+  replicas: 0..1000
+  licence: secret|none|
+  connection: text
+  upgrade: flag
+  locality: text
+  clusterDomain: text
+  join: [text]
+  initialise: flag
+backups: { places: [text], keysCopied: flag, byDatabase: flag, query: text, credentials: text, port: 0..65535 }
 monitoring:
   provider: helm|prometheus-operator
   omit: [node-exporter|kube-state-metrics|fluent-bit]
@@ -56,16 +66,41 @@ monitoring:
   retentionSize: text
   logs: any
   elasticsearch: flag
-{{- $images := list "ops" "cockroachdb" "redis" "prometheus" "alertmanager" "grafana" "node-exporter" "kube-state-metrics" "fluent-bit" "elasticsearch" "kibana" }}
-{{- $roles := concat (list "game-server" "mesh-coordinator" "gateway") $images (kindIs "slice" .Values.services | ternary .Values.services list) }}
-images: { {{ range append $images "haproxy" }}{{ . }}: text, {{ end }} }
-accounts: { {{ range $roles }}{{ . }}: *texts, {{ end }} }
+  logDays: 1..10000
+images:
+  ops: text
+  cockroachdb: text
+  backup-store: text
+  redis: text
+  haproxy: text
+  prometheus: text
+  alertmanager: text
+  grafana: text
+  node-exporter: text
+  kube-state-metrics: text
+  fluent-bit: text
+  elasticsearch: text
+  kibana: text
+accounts: { ROLE: *texts }
 networks:
-  {{- range concat $roles (list "api-server" "dns" "nodes" "internet" "metadata" "database" "external" "sign-in" "ingress" "keda" "monitoring") }}
-  {{ . }}: [range]
-  {{- end }}
+  ROLE: &ranges [range]
+  api-server: *ranges
+  dns: *ranges
+  nodes: *ranges
+  internet: *ranges
+  metadata: *ranges
+  database: *ranges
+  external: *ranges
+  sign-in: *ranges
+  ingress: *ranges
+  keda: *ranges
+  monitoring: *ranges
 sizes:
-  {{- range concat $roles (list "others" "sentinel" "haproxy" "init" "owner") }}
-  {{ . }}: { cpu: quantity, cpuMax: quantity, memory: quantity, memoryMax: quantity, storage: quantity }
-  {{- end }}
+  ROLE: &size { cpu: quantity, cpuMax: quantity, memory: quantity, memoryMax: quantity, storage: quantity }
+  others: *size
+  sentinel: *size
+  haproxy: *size
+  init: *size
+  owner: *size
+  licence: *size
 global: any

@@ -25,8 +25,8 @@ Point {{ $values.domain }} and its api., coordinator. and monitoring. names at {
 {{- if not (or $values.certificates.publicIssuer $values.certificates.acmeSolver) }}
 
 Until you create the TLS secret gateway-tls, the certificate is self-signed, and clients refuse it.
-{{- if and $hasIngress $values.front.anyHost }}
-They can log in at http://{{ $edge }}, which sends passwords unencrypted.
+{{- if and $hasIngress (not $values.front.plainHttp) }}
+The ingress does not serve plain HTTP. For a private network, set platform.front.plainHttp.
 {{- end }}
 To log in from this machine at http://127.0.0.1:8080:
 
@@ -50,9 +50,18 @@ WARNING: Alerts reach nobody. Set slack-url, pagerduty-key or both
 {{- end }}
 {{- end }}
 {{- end }}
-{{- if not $values.backups.places }}
+{{- if and $hasIngress $values.front.plainHttp }}
 
-WARNING: No backups are configured. If the database is lost, so are the world and all accounts. Set platform.backups.places.
+WARNING: Players can log in at http://{{ $hasDomain | empty | ternary $edge $values.domain }}, which sends passwords and tickets unencrypted.
+To end that, set up a certificate, and set platform.front.plainHttp to false.
+{{- end }}
+{{- if include "platform.storesBackups" $platform }}
+
+Backups go to the volume data-backup-store-0. To survive the loss of the cluster, set platform.backups.places.
+{{- end }}
+{{- with include "platform.licenceChoices" $platform }}
+
+WARNING: The values declare no licence. {{ . }}
 {{- end }}
 {{- if and $values.database.replicas (hasSuffix ":v25.2.2" $values.images.cockroachdb) }}
 

@@ -32,4 +32,9 @@ Set platform.database.replicas to 0: the mesh uses the database of its connectio
 {{- else if and (not $values.database.replicas) (contains "Host=cockroachdb-public;" $values.database.connection) }}
 Set platform.database.connection: with platform.database.replicas 0, the chart runs no database.
 {{- end }}
+{{- $hasBackups := or $values.backups.places $values.backups.byDatabase (include "platform.storesBackups" .Subcharts.platform) }}
+{{- if and $values.found.cluster (not $hasBackups) }}
+Set platform.backups.places: the chart has no volume for the backups of a database that is external, or in several clusters.
+If the database has backups of its own, set platform.backups.byDatabase to true instead.
+{{- end }}
 {{- end }}

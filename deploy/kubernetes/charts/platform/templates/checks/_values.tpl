@@ -1,88 +1,49 @@
-{{- define "platform.knownValues" }}{{ tpl (.Files.Get "files/known-values.yaml") . }}{{ end }}
+{{/*
+(list PATH VALUES TYPES): gives values that values.schema.json has accepted their plain form, and writes a line for each problem that a schema
+cannot see. Helm reads each number of a values file as a float, and flags and numbers may be quoted.
+*/}}
+{{- define "platform.plainValues" }}
+{{- $values := index . 1 }}{{ $types := last . }}
+{{- range $key, $value := $values }}
+{{- $type := get $types $key | default (get $types "ROLE") | default (get $types "*") | default "any" }}{{ $path := print (first $) $key }}
+{{- with and (hasKey $types "*") (not (hasKey $types $key)) (include "platform.mistyped" (list $key (keys (omit $types "*")))) }}
+{{ $path }} is unknown. Did you mean {{ first $ }}{{ . }}?
+{{- end }}
+{{- if or (kindIs "invalid" $value) (eq (toString $type) "any") (regexMatch `^(x-|\.)` $key | and (not (hasKey $types "*"))) }}
+{{- else if kindIs "map" $type }}{{ include "platform.plainValues" (list (print $path ".") $value $type) }}
+{{- else if kindIs "slice" $type }}{{ $items := list }}
+{{- range kindIs "slice" $value | ternary $value (list $value) | compact }}{{ $items = append $items (toString . | trim) }}{{ end }}
+{{- $_ := set $values $key $items }}
+{{- else if and (kindIs "float64" $value) (ge (maxf $value (mulf $value -1)) 9007199254740992.0) }}
+{{ $path }} would not arrive as typed. Put it in quotes, or use --set-string.
+{{- else }}{{ $plain := kindIs "float64" $value | ternary (toJson $value) (toString $value) }}
+{{- if not (has $type (list "text" "quoted")) }}{{ $plain = trim $plain }}{{ end }}
+{{- if eq $type "flag" }}{{ $plain = has (lower $plain) (list "true" "1") }}
+{{- else if contains ".." $type }}{{ $plain = atoi $plain }}
+{{- else if and (eq $type "host") (not (hasPrefix "YOUR-" $plain)) }}{{ $plain = lower $plain }}
+{{- end }}
+{{- $_ := set $values $key $plain }}
+{{- end }}
+{{- end }}
+{{- end }}
 
-{{/* Takes the top chart, whose files/known-values.yaml the AppHost writes. The last three keys belong to a chart that has ours as a dependency. */}}
+{{/* Takes the top chart, all of whose own values are text. */}}
 {{- define "platform.checkPrograms" }}
-{{- $known := .Files.Get "files/known-values.yaml" | fromYaml }}
-{{- $all := merge (dict "platform" (include "platform.knownValues" .Subcharts.platform | fromYaml)) $known }}
-{{- range list "platform" "secrets" "global" "enabled" "tags" }}{{ $_ := set $known . "any" }}{{ end }}
-{{- include "platform.checkValues" (dict "path" "" "values" .Values "known" $known "all" $all) }}
+{{- $texts := dict "*" (dict "*" "text") }}
+{{- with include "platform.plainValues" (list "" .Values (dict "parameters" $texts "config" $texts)) }}{{ fail . }}{{ end }}
 {{- end }}
 
-{{/* Fails unless "values" fit the tree "known". "path" precedes their keys, and suggestions come from the tree "all". */}}
-{{- define "platform.checkValues" }}
-{{- with include "platform.checkMap" . }}
-{{- fail (print . "\nTo drop a value that the release has stored, add: --reset-then-reuse-values --set NAME=null") }}
+{{/* (list NAME CANDIDATES): the candidate that is one typing error away, by the pairs of adjacent characters that only one of the two has. */}}
+{{- define "platform.mistyped" }}
+{{- $best := "" }}{{ $least := 7 }}
+{{- range $candidate := last . }}{{ $sets := list }}
+{{- range list (first $) $candidate }}{{ $text := print "^" (regexReplaceAll `[-_.]` (lower .) "") "$" }}
+{{- $sets = append $sets (concat (regexFindAll ".." $text -1) (regexFindAll ".." (substr 1 -1 $text) -1) | uniq) }}
 {{- end }}
+{{- $distance := sub (concat (first $sets) (last $sets) | uniq | len | mul 2) (add (len (first $sets)) (len (last $sets))) }}
+{{- if lt $distance $least }}{{ $best = $candidate }}{{ $least = $distance }}{{ end }}
 {{- end }}
-
-{{/* One line for each problem in a map. A key that starts with "x-" or "." may hold YAML anchors. */}}
-{{- define "platform.checkMap" }}
-{{- range $key, $value := .values }}
-{{- $type := get $.known $key }}{{ $path := print $.path $key }}
-{{- if not (or $type (include "platform.mistyped" (list $key (keys (omit $.known "*"))))) }}{{ $type = get $.known "*" }}{{ end }}
-{{- if kindIs "invalid" $value }}
-{{- else if $type }}{{ include "platform.checkValue" (dict "path" $path "in" $.values "key" $key "type" $type "all" $.all) }}
-{{- else if not (regexMatch `^(x-|\.)` $key) }}
-{{ $path }} is unknown. Did you mean {{ include "platform.nearestPath" (list $path $.all) }}?
-{{- if regexMatch `^config\.\w+\.` $path }} A setting that the AppHost does not set belongs under platform.settings.{{ end }}
-{{- end }}
-{{- end }}
-{{- end }}
-
-{{/* Checks the value under "key" in the map "in", and replaces it with its plain form. Helm reads each number of a values file as a float. */}}
-{{- define "platform.checkValue" }}
-{{- $value := get .in .key }}{{ $type := .type }}
-{{- if kindIs "map" $type }}
-{{- if kindIs "map" $value }}{{ include "platform.checkMap" (dict "path" (print .path ".") "values" $value "known" $type "all" .all) }}
-{{- else if $value }}
-{{ .path }} must have keys, but is {{ toJson $value }}.
-{{- else }}{{ $_ := set .in .key dict }}
-{{- end }}
-{{- else if kindIs "slice" $type }}
-{{- $items := list }}
-{{- range $i, $item := kindIs "slice" $value | ternary $value (list $value) | compact }}
-{{- $holder := dict "item" $item }}
-{{- include "platform.checkValue" (dict "path" (printf "%s[%d]" $.path $i) "in" $holder "key" "item" "type" (first $type) "all" $.all) }}
-{{- $items = append $items $holder.item }}
-{{- end }}
-{{- $_ := set .in .key $items }}
-{{- else if eq $type "any" }}
-{{- else if or (kindIs "map" $value) (kindIs "slice" $value) }}
-{{ .path }} must be a single value, but is {{ toJson $value }}.
-{{- else if or (and (eq $type "quoted") (not (kindIs "string" $value))) (and (kindIs "float64" $value) (ge (maxf $value (mulf $value -1)) 9007199254740992.0)) }}
-{{ .path }} would not arrive as typed. Put it in quotes, or use --set-string.
-{{- else }}{{ include "platform.checkScalar" (set . "text" (kindIs "float64" $value | ternary (toJson $value) (toString $value))) }}
-{{- end }}
-{{- end }}
-
-{{/* The types: text, quoted (text that YAML must not read as a number), flag, MIN..MAX, a choice A|B, and those of $patterns. */}}
-{{- define "platform.checkScalar" }}
-{{- $patterns := dict
-  "name" (list `^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$` "a name of lower-case letters, digits and hyphens")
-  "host" (list `^([a-z0-9]([-.a-z0-9]*[a-z0-9])?|YOUR-.*)?$` "a host name, without scheme and port")
-  "registry" (list `^((https?://)?([-\w]+[.:][-\w.:]+|localhost)(/[-a-z0-9._]+)*/*)?$` "a host with a dot or a port, and an optional path")
-  "range" (list `^(\d+(\.\d+){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*)/\d+$` "an address range such as 10.0.0.0/8")
-  "quantity" (list `^(\d+\.?\d*|\.\d+)(m|[kMGTP]|[KMGTP]i|[eE]\d+)?$` "a quantity such as 500m or 10Gi") }}
-{{- $value := .text }}{{ $wanted := "" }}
-{{- if not (has .type (list "text" "quoted")) }}{{ $value = trim $value }}{{ end }}
-{{- if and (eq .type "host") (not (hasPrefix "YOUR-" $value)) }}{{ $value = lower $value }}{{ end }}
-{{- if eq .type "flag" }}
-{{- if not (has (lower $value) (list "true" "false" "1" "0" "")) }}{{ $wanted = "true or false" }}{{ end }}
-{{- $value = has (lower $value) (list "true" "1") }}
-{{- else if contains ".." .type }}
-{{- $bounds := splitList ".." .type }}{{ $isWhole := regexMatch `^\d{0,9}$` $value }}{{ $value = atoi $value }}
-{{- if or (not $isWhole) (lt $value (atoi (first $bounds))) (gt $value (atoi (last $bounds))) }}
-{{- $wanted = print "a whole number from " (join " to " $bounds) }}
-{{- end }}
-{{- else if contains "|" .type }}
-{{- if not (has $value (splitList "|" .type)) }}{{ $wanted = print "one of " (replace "|" ", " .type) }}{{ end }}
-{{- else if hasKey $patterns .type }}
-{{- if not (regexMatch (first (get $patterns .type)) $value) }}{{ $wanted = last (get $patterns .type) }}{{ end }}
-{{- end }}
-{{- with $wanted }}
-{{ $.path }} must be {{ . }}, but is {{ quote $.text }}.
-{{- end }}
-{{- $_ := set .in .key $value }}
+{{- $best }}
 {{- end }}
 
 {{/* A game has settings of its own, so an unknown one is refused only if it is a typing error away from one of the mesh's. */}}
@@ -99,12 +60,16 @@ platform.settings.{{ $key }} is unknown. Did you mean {{ . }}? If it is your gam
 {{- end }}
 {{- end }}
 {{- end }}
+{{- if not (has "game__activateinnewworld" (keys $settings | join " " | lower | splitList " ")) }}
+{{- $_ := set $settings "Game__ActivateInNewWorld" "true" }}
+{{- end }}
+{{- if .Values.standby }}{{ $_ := set $settings "Mesh__Standby" "true" }}{{ end }}
 {{- $_ := set .Values "settings" $settings }}
 {{- end }}
 
 {{/* Completes each size from sizes.others, and finds the minimums above their maximums. */}}
 {{- define "platform.checkSizes" }}
-{{- $_ := merge .Values.sizes (dict "alertmanager" dict) }}
+{{- $_ := merge .Values.sizes (dict "alertmanager" dict "backup-store" dict) }}
 {{- range $name, $size := .Values.sizes }}
 {{- $size = merge ($size | default dict) $.Values.sizes.others }}{{ $_ := set $.Values.sizes $name $size }}
 {{- range list "cpu" "memory" }}

@@ -1,3 +1,13 @@
+{{- /* Helm may patch only the first of two ports with one number. Two Services are no way out, because they cannot share a node port. */}}
+{{- define "platform.checkQueryPort" }}
+{{- $port := (.Values.front.nodePorts).query }}{{ $live := (lookup "v1" "Service" .Values.namespace "game-server-query").spec }}
+{{- $fixed := regexFindAll (printf `"nodePort":%v,` $port) (toJson $live) -1 }}
+{{- if and $port $live (ne (.Values.front.queryService | default "") "ClusterIP") (lt (len $fixed) 2) }}
+
+Helm cannot change the node port of both TCP and UDP. Delete the Service, then repeat this upgrade:
+  kubectl -n {{ .Values.namespace }} delete service game-server-query
+{{- end }}
+{{- end }}
 {{- /* UDP and TCP apart: not every cloud's load balancer takes both. With Local, the addresses of players stay theirs. */}}
 {{- $nodePorts := .Values.front.nodePorts | default dict }}
 {{ include "platform.object" (list $ "gateway" "v1/Service" "game-server-lb") }}
@@ -30,6 +40,24 @@ spec:
     {{- end }}
 {{- if dig "ingress" true .Values.front }}
 {{- $annotations := deepCopy (.Values.front.ingressAnnotations | default dict) }}
+{{- /* Players of an installation that serves plain HTTP and has no certificate would be locked out. */}}
+{{- if kindIs "invalid" .Values.front.plainHttp }}
+{{- $live := lookup "networking.k8s.io/v1" "Ingress" .Values.namespace "gateway" }}
+{{- $isSecure := or (($live.metadata).annotations | default dict | dig "kubernetes.io/ingress.allow-http" "") .Values.certificates.publicIssuer
+  .Values.certificates.acmeSolver (lookup "v1" "Secret" .Values.namespace "gateway-tls") }}
+{{- $_ := set .Values.front "plainHttp" (and (not (empty $live)) (not $isSecure)) }}
+{{- end }}
+{{- if not .Values.front.plainHttp }}
+{{- /* The Ingress API has no field for a redirect. */}}
+{{- $annotations = merge $annotations (.Files.Get "files/https-only.yaml" | fromYaml) }}
+{{- if .Capabilities.APIVersions.Has "traefik.io/v1alpha1/Middleware" }}
+{{- $key := "traefik.ingress.kubernetes.io/router.middlewares" }}
+{{- $_ := set $annotations $key (list (printf "%s-gateway@kubernetescrd" .Values.namespace) (get $annotations $key) | compact | join ",") }}
+{{ include "platform.object" (list $ "gateway" "traefik.io/v1alpha1/Middleware") }}
+spec: { redirectScheme: { scheme: https, permanent: true } }
+{{- else }}{{ $annotations = merge $annotations (dict "traefik.ingress.kubernetes.io/router.tls" "true") }}
+{{- end }}
+{{- end }}
 {{- if .Values.front.ingressTls13 }}
 {{- /* The Ingress API has no field for the TLS version. ingress-nginx has no annotation either, so it gets no cipher that TLS 1.2 could use with a certificate. */}}
 {{- $annotations = merge $annotations (dict

@@ -27,9 +27,14 @@ spec:
         {{- include "platform.container" (list $ "elasticsearch") | nindent 8 }}
           env:
             - { name: discovery.type, value: single-node }
+            - { name: LOG_DAYS, value: "{{ .Values.monitoring.logDays | default 14 }}" }
             - { name: node.store.allow_mmap, value: "false" }
             - { name: xpack.security.enabled, value: "false" }
           ports: [{ name: http, containerPort: 9200 }]
+          startupProbe:
+            exec: { command: [sh, -c, {{ .Files.Get "files/log-retention.sh" | quote }}] }
+            timeoutSeconds: 30
+            failureThreshold: 90
           readinessProbe: { httpGet: { path: /_cluster/health, port: http } }
           volumeMounts: [{ name: data, mountPath: /usr/share/elasticsearch/data }]
 {{ include "platform.service" (list $ "kibana" 5601) }}

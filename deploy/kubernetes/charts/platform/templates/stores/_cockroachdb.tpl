@@ -24,6 +24,26 @@
 {{ if and (eq (int .Values.database.replicas) 1) (not .Values.database.join) }}true{{ end }}
 {{- end }}
 
+{{/* The choices, if the values of a database that needs a licence declare none. */}}
+{{- define "platform.licenceChoices" }}
+{{- $database := .Values.database }}{{ $isStored := and (ne .Values.secrets.provider "helm") (not (has "database-licence" (.Values.secrets.omit | default list))) }}
+{{- if and $database.replicas $database.initialise (not (or (include "platform.cockroachAlone" .) $database.licence $isStored)) -}}
+Without a licence, a CockroachDB of several nodes throttles saves and logins after a week. Choose one:
+- Get a licence, which is free for small companies, and set platform.database.licence to secret. Put it in place within that week:
+  kubectl -n {{ .Values.namespace }} create secret generic database-licence --from-literal=database-licence=LICENCE
+- For a trial, set platform.database.licence to none.
+- For one node, which needs no licence, set platform.database.replicas to 1.
+- For your own PostgreSQL, set platform.database.replicas to 0 and platform.database.connection.
+{{- end }}
+{{- end }}
+
+{{/* Only a cluster can tell an install from an upgrade. Without one, the init script refuses to create a world instead. */}}
+{{- define "platform.checkLicence" }}
+{{- if and .Values.found.cluster .Release.IsInstall (not (lookup "v1" "PersistentVolumeClaim" .Values.namespace "data-cockroachdb-0")) }}
+{{- with include "platform.licenceChoices" . }}{{ print "\n\n" . }}{{ end }}
+{{- end }}
+{{- end }}
+
 {{/*
 A container that runs the init script: (list $ NAME CREATE-WORLD). Its pod needs the volumes below, and "tmp".
 The nodes do not know their zones. Five nodes lie 2/2/1 in three zones, so only five replicas keep a quorum when a zone is lost.
@@ -38,9 +58,23 @@ The nodes do not know their zones. Five nodes lie 2/2/1 in three zones, so only 
     - { name: INITIALISE, value: "{{ $database.initialise }}" }
     - { name: CREATE_WORLD, value: "{{ last . }}" }
     - { name: REPLICATION_FACTOR, value: "{{ if include "platform.cockroachAlone" $chart }}1{{ else if ge (int $database.replicas) 5 }}5{{ else }}3{{ end }}" }
+    {{- if eq (index . 1) "licence" }}
+    - { name: ONLY_LICENCE, value: "true" }
+    {{- end }}
+    {{- with and (last .) (not $chart.Values.found.cluster) (include "platform.licenceChoices" $chart) }}
+    - { name: LICENCE_CHOICES, value: {{ quote . }} }
+    {{- end }}
     - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
     - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
   volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
+{{- end }}
+
+{{/* A pod's template with only that container. */}}
+{{- define "platform.cockroachInitPod" -}}
+{{ include "platform.pod" (list (first .) "ops") }}
+  restartPolicy: OnFailure
+  containers: {{- include "platform.cockroachInit" . | nindent 4 }}
+  volumes: {{- print "- { name: tmp, emptyDir: {} }\n" (include "platform.cockroachInitVolumes" .) | nindent 4 }}
 {{- end }}
 
 {{- define "platform.cockroachInitVolumes" -}}

@@ -9,9 +9,12 @@ It logs in as root on the chart's CockroachDB, and as the mesh's own user on an 
     {{- initial $words | toYaml | nindent 4 }}
     - --key-file=/key/backup-key
     {{- range index . 2 }}
-    - {{ printf "%s=%s/%s%s" (last $words) . (last $) $values.backups.query | quote }}
+    - {{ printf "%s=%s/%s%s" (last $words) (splitList "?" . | first) (last $) (regexFind `\?.*` .) | quote }}
     {{- end }}
   env:
+    {{- if contains "$(BACKUP_STORE_PASSWORD)" (index . 2 | join " ") }}
+    - { name: BACKUP_STORE_PASSWORD, valueFrom: { secretKeyRef: { name: backup-store, key: password } } }
+    {{- end }}
     {{- if ($values.external).world }}
     - { name: ConnectionStrings__world, valueFrom: { secretKeyRef: { name: supplied-settings, key: world } } }
     {{- else }}

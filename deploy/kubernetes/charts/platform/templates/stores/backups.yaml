@@ -26,13 +26,14 @@ credentials, cloud roles and network policies only then.
 {{- end }}
 {{- end }}
 
-{{- if and .Values.backups.places (not .Values.standby) }}
-{{- $all := .Values.backups.places }}{{ $first := list (first $all) }}
+{{- $all := include "platform.backupPlaces" . | fromJsonArray }}
+{{- if $all }}
+{{- $first := list (first $all) }}{{ $active := "--if-active --gateway=http://gateway-service:8080" }}
 {{- range list
-  (list "backup-hourly" "30 * * * *" "backup --incremental --to" $all "daily")
-  (list "backup-daily" "0 2 * * *" "backup --keep-days=30 --to" $all "daily")
-  (list "backup-weekly" "0 1 * * 0" "backup --keep-days=90 --to" $all "weekly")
-  (list "restore-drill" "45 2 * * *" "verify --from" $first "daily") }}
+  (list "backup-hourly" "30 * * * *" (printf "backup %s --incremental --to" $active) $all "daily")
+  (list "backup-daily" "0 2 * * *" (printf "backup %s --keep-days=30 --to" $active) $all "daily")
+  (list "backup-weekly" "0 1 * * 0" (printf "backup %s --keep-days=90 --to" $active) $all "weekly")
+  (list "restore-drill" "45 2 * * *" (printf "verify %s --from" $active) $first "daily") }}
 {{ include "platform.object" (list $ "ops" "batch/v1/CronJob" (first .)) }}
 spec:
   schedule: {{ index . 1 | quote }}
@@ -44,9 +45,30 @@ spec:
 {{- end }}
 {{- /* The hook writes to the first place only, because Helm's timeout runs meanwhile. */}}
 {{- $job := include "platform.opsJob" (list $ "backup --keep-days=7 --to" $first "deployments") | fromYaml }}
-{{- if and .Values.found.cluster .Release.IsUpgrade }}
+{{- $name := "backup-before-deployment" }}
+{{- if .Values.standby }}
+{{- $job = "" }}
+{{- else if not .Values.found.cluster }}
+{{- /*
+Argo CD runs the hook before every sync, even the first, when nothing that it needs exists. So it backs up only if an earlier sync has recorded
+the same access in this ConfigMap. kubectl cannot change a job, so each has another name.
+*/}}
+{{- $pod := $job.template.spec }}{{ $ops := first $pod.containers }}{{ $accounts := pick .Values.accounts "ops" "cockroachdb" }}
+{{- $access := list $ops.env $ops.envFrom $accounts .Values.backups.port | toJson | sha256sum | trunc 16 }}
+{{ include "platform.object" (list $ "ops" "v1/ConfigMap" "backup-access") }}
+data: { {{ quote $access }}: "" }
+{{- range $ops.env }}{{ with (.valueFrom).secretKeyRef }}{{ $_ := set . "optional" true }}{{ end }}{{ end }}
+{{- range concat $pod.volumes ($ops.envFrom | default list) }}{{ with .secret | default .secretRef }}{{ $_ := set . "optional" true }}{{ end }}{{ end }}
+{{- $_ := set $ops "args" (append $ops.args (print "--if-file=/access/" $access)) }}
+{{- $_ := set $ops "volumeMounts" (append $ops.volumeMounts (dict "name" "access" "mountPath" "/access")) }}
+{{- $_ := set $pod "volumes" (append $pod.volumes (dict "name" "access" "configMap" (dict "name" "backup-access" "optional" true))) }}
+{{- if not $accounts.ops }}{{ $_ := set (unset $pod "serviceAccountName") "automountServiceAccountToken" false }}{{ end }}
+{{- $_ := set $job "ttlSecondsAfterFinished" 86400 }}
+{{- $name = print $name "-" (list $job .Values.pullSecrets | toJson | sha256sum | trunc 8) }}
+{{- else if .Release.IsUpgrade }}
 {{- $installed := dig "spec" "jobTemplate" "spec" dict (lookup "batch/v1" "CronJob" .Values.namespace "backup-daily") }}
-{{- if and $installed .Values.found.leavesDatabase }}
+{{- $leavesStore := and .Values.backups.places (contains "BACKUP_STORE_PASSWORD" (toJson $installed)) }}
+{{- if and $installed (or .Values.found.leavesDatabase $leavesStore) }}
 {{- $job = $installed }}
 {{- else if include "platform.backupNeedsUpgrade" (list $ $installed $job) }}
 {{- $job = "" }}
@@ -58,8 +80,8 @@ spec:
 {{- range $.Values.pullSecrets }}
 {{- $_ := set $job.template.spec "imagePullSecrets" (append ($job.template.spec.imagePullSecrets | default list) (dict "name" .)) }}
 {{- end }}
-{{ include "platform.object" (list $ "ops" "batch/v1/Job" "backup-before-deployment") }}
-  annotations: { helm.sh/hook: pre-upgrade }
+{{ include "platform.object" (list $ "ops" "batch/v1/Job" $name) }}
+  annotations: { helm.sh/hook: pre-upgrade, helm.sh/hook-weight: "5" }
 spec: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}

@@ -44,17 +44,21 @@ spec:
         {{- include "platform.cockroachTrust" (list "trust" "cockroachdb-tls" "node") | nindent 8 }}
 {{- if .Values.database.initialise }}
 {{- /* No hook: Helm would run that when the nodes are ready, and they are not before it has run. A job cannot be changed, so each has another name. */}}
-{{- $pod := include "platform.pod" (list $ "ops") }}{{ $container := include "platform.cockroachInit" (list $ "init" true) }}
-{{- $mark := list $pod $container .Release.Revision | toJson | sha256sum | trunc 8 }}
-{{ include "platform.object" (list $ "ops" "batch/v1/Job" (print "cockroachdb-init-" $mark)) }}
+{{- $pod := include "platform.cockroachInitPod" (list $ "init" true) }}
+{{ include "platform.object" (list $ "ops" "batch/v1/Job" (print "cockroachdb-init-" (print $pod .Release.Revision | sha256sum | trunc 8))) }}
 spec:
   backoffLimit: 20
-  template:
-    {{- $pod | nindent 4 }}
-      restartPolicy: OnFailure
-      containers: {{- $container | nindent 8 }}
-      volumes:
-        - { name: tmp, emptyDir: {} }
-        {{- include "platform.cockroachInitVolumes" . | nindent 8 }}
+  template: {{- $pod | nindent 4 }}
+{{- end }}
+{{- if not (include "platform.cockroachAlone" .) }}
+{{- /* Sets a licence that was added or renewed since. Under Argo CD, the revision never changes, so the init job does not run again. */}}
+{{ include "platform.object" (list $ "ops" "batch/v1/CronJob" "database-licence") }}
+spec:
+  schedule: "10 * * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: 600
+      template: {{- include "platform.cockroachInitPod" (list $ "licence" false) | nindent 8 }}
 {{- end }}
 {{- end }}

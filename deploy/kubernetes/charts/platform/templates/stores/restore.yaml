@@ -1,10 +1,9 @@
 {{- /* The template of the jobs that deploy/restore creates; the annotations are for that script. It never runs by itself: there is no 31 February. */}}
-{{- with .Values.backups.places }}
+{{- with include "platform.backupPlaces" . | fromJsonArray }}
 {{- $ops := include "platform.ops" (list $ "restore --from" (list (first .)) "daily") }}
 {{ include "platform.object" (list $ "ops" "batch/v1/CronJob" "restore") }}
   annotations:
     planetary-survival/places: {{ join " " . | quote }}
-    planetary-survival/query: {{ quote $.Values.backups.query }}
     planetary-survival/scaling: {{ $.Values.scaling.provider }}
 spec:
   suspend: true

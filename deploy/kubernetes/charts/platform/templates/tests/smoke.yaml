@@ -1,3 +1,4 @@
+{{- if not .Values.standby }}
 {{- /* The test uses the Services' own addresses: the public names may not resolve yet, and not every load balancer can be reached from inside. */}}
 {{ include "platform.object" (list $ "ops" "v1/Pod" "smoke-test") }}
   annotations: { helm.sh/hook: test }
@@ -9,3 +10,4 @@ spec:
       args: [smoke, --gateway=http://gateway-service:8080, --relay-host=game-server-lb]
       volumeMounts: [{ name: tmp, mountPath: /tmp }]
   volumes: [{ name: tmp, emptyDir: {} }]
+{{- end }}

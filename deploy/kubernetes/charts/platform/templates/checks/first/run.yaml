@@ -2,8 +2,7 @@
 Helm renders the deepest template first, so this runs before all others. It refuses what cannot work, and brings the values into the form that the
 other templates expect. They read what it has found in the cluster from .Values.found.
 */}}
-{{- $known := include "platform.knownValues" . | fromYaml }}
-{{- include "platform.checkValues" (dict "path" "platform." "values" .Values "known" $known "all" (dict "platform" $known)) }}
+{{- with include "platform.plainValues" (list "platform." .Values (.Files.Get "files/known-values.yaml" | fromYaml)) }}{{ fail . }}{{ end }}
 {{- with print (include "platform.checkSettings" .) (include "platform.checkSizes" .) }}{{ fail . }}{{ end }}
 {{- $_ := set .Values "found" (dict "warnings" list) }}
 {{- if lookup "v1" "Namespace" "" "kube-system" }}
@@ -11,4 +10,7 @@ other templates expect. They read what it has found in the cluster from .Values.
 {{- with print (include "platform.checkKeys" .) (include "platform.checkVolumes" .) (include "platform.checkChanges" .) (include "platform.checkNeighbours" .) }}
 {{- fail (print "Nothing was changed." .) }}
 {{- end }}
+{{- end }}
+{{- with print (include "platform.checkKeyCopies" .) (include "platform.checkLicence" .) (include "platform.checkQueryPort" .) }}
+{{- fail (print "Nothing was changed." .) }}
 {{- end }}
