@@ -151,7 +151,7 @@ public sealed class InstallTests : IAsyncDisposable
         Assert.Equal([false, true, false], notes.Select(one => one.Contains("--reset-then-reuse-values", StringComparison.Ordinal)));
         Assert.Equal([false, false, true], notes.Select(one => one.Contains("Set platform.front.edgeHost", StringComparison.Ordinal)));
         Assert.All(
-            ["https://example.org and play on play.example.org", "helm test planet", "{.data.grafana-password}", "No backups are configured"],
+            ["https://example.org and play on play.example.org", "helm test planet", "{.data.grafana-password}", "data-backup-store-0"],
             words => Assert.Contains(words, notes[1], StringComparison.Ordinal));
     }
 

@@ -28,7 +28,11 @@ public sealed class RestoreTests : IAsyncDisposable
 
         Assert.Contains("log of restore-", await RunAsync(0, "Succeeded", "--yes", "--place=2", "--folder", "weekly", Backup));
         Assert.Equal((4, 2, 3), await ReplicasAsync());
-        Assert.Equal(["--from=s3://two/weekly?AUTH=implicit", Backup], _restores[1].Spec.Containers[0].Args.TakeLast(2));
+        Assert.Equal(["--from=s3://two/weekly?AWS_REGION=far&AUTH=implicit", Backup], _restores[1].Spec.Containers[0].Args.TakeLast(2));
+
+        await RunAsync(0, "Failed", "--yes", "--stop");
+        Assert.Equal((0, 0, 0), await ReplicasAsync());
+        Assert.Equal(2, _restores.Count);
     }
 
     [Fact]
@@ -67,8 +71,12 @@ public sealed class RestoreTests : IAsyncDisposable
         await _plane.StartAsync("garbagecollector", "job", "deployment", "replicaset");
         if (_hasKeda)
             await _plane.DefineOperatorKindsAsync();
+        await _plane.RunAsync("kubectl", "create", "namespace", Namespace);
+        await _plane.RunAsync(
+            "kubectl", "create", "secret", "generic", "mesh-secrets", "-n", Namespace, "--from-literal=backup-key=a", "--from-literal=account-keys=b");
         await _plane.DeployAsync(
-            "--set", value, "--set", "platform.backups.places={s3://one,s3://two}", "--set", "platform.networks.database={127.0.0.1/32}",
+            "--set", value, "--set", "platform.backups.places={s3://one,s3://two?AWS_REGION=far&AUTH=implicit}",
+            "--set", "platform.backups.keysCopied=true", "--set", "platform.networks.database={127.0.0.1/32}",
             "--set", "platform.database.connection=Host=database;Database=world");
         foreach (var (workload, count) in ((string, int)[])[("statefulset/game-server", 4), ("deployment/gateway", 2), ("statefulset/mesh-coordinator", 3)])
             await _plane.RunAsync("kubectl", "scale", "-n", Namespace, workload, $"--replicas={count}");

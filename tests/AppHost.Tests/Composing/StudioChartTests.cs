@@ -77,6 +77,6 @@ public sealed class StudioChartTests : IDisposable
         await MeshCommandLine.RunAsync(_builder);
         return new(await Published.ToolAsync(
             "helm", "template", "planet", Path.Combine(_folder, "mesh"), "--kube-version=1.34.0",
-            "--set=platform.front.edgeHost=127.0.0.1,platform.backups.places={s3://bucket}"));
+            "--set=platform.front.edgeHost=127.0.0.1,platform.backups.places={s3://bucket},platform.backups.keysCopied=true"));
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
@@ -266,6 +267,22 @@ public sealed partial class ChartTests : IDisposable
         Assert.Contains("read_from_head: true", settings, StringComparison.Ordinal);
         Assert.Contains($"\"name\":\"{output}\"", settings, StringComparison.Ordinal);
         Assert.Equal(hasFormat, settings.Contains("json_lines", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    [Trait("Tier", "2")]
+    public async Task Elasticsearch_is_told_to_delete_the_indices_of_Fluent_Bit()
+    {
+        var chart = await ClusterObjects.RenderAsync("kind", "platform.monitoring.elasticsearch=true,platform.monitoring.logDays=3");
+        var container = chart.Pod("elasticsearch").Spec.Containers[0];
+        var script = $"curl() {{ echo \"$@\" >> sent; }}\n{container.StartupProbe.Exec.Command[^1]}";
+
+        await ChildProcess.RunAsync(_folder, ["env", .. container.Env.Select(one => $"{one.Name}={one.Value}"), "bash", "-c", script]);
+
+        var bodies = File.ReadAllLines(Path.Combine(_folder, "sent")).Select(line => JsonNode.Parse(line.Split(" -d ")[1])!).ToList();
+        Assert.Equal("3d", (string?)bodies[0]["policy"]!["phases"]!["delete"]!["min_age"]);
+        var prefix = ((string)bodies[1]["index_patterns"]![0]!)[..^2];
+        Assert.Matches($"logstash_prefix\\W+{prefix}\\W", chart.One<V1ConfigMap>("fluent-bit").Data["fluent-bit.yaml"]);
     }
 
     [Fact]

@@ -12,21 +12,21 @@ public sealed class CheckedValuesTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [Theory]
-    [InlineData("tag=1.2.1", "tag is unknown. Did you mean platform.tag?")]
-    [InlineData("platform.domian=example.org", "Did you mean platform.domain?")]
-    [InlineData("platform.edgeHost=a", "Did you mean platform.front.edgeHost?")]
-    [InlineData("platform.front.edgehost=a", "Did you mean platform.front.edgeHost?")]
-    [InlineData("platform.database.replica=5", "Did you mean platform.database.replicas?")]
-    [InlineData("platform.scaling.gameserver.max=5", "Did you mean platform.scaling.game-server?")]
-    [InlineData("platform.sizes.redis.memroy=1Gi", "Did you mean platform.sizes.redis.memory?")]
+    [InlineData("tag=1.2.1", "at '': additional properties 'tag' not allowed")]
+    [InlineData("platform.domian=example.org", "'domian' not allowed")]
+    [InlineData("platform.edgeHost=a", "at '': additional properties 'edgeHost' not allowed")]
+    [InlineData("platform.front.edgehost=a", "at '/front': additional properties 'edgehost' not allowed")]
+    [InlineData("platform.database.replica=5", "at '/database': additional properties 'replica' not allowed")]
+    [InlineData("platform.scaling.gameserver.max=5", "at '/scaling': additional properties 'gameserver' not allowed")]
+    [InlineData("platform.sizes.redis.memroy=1Gi", "at '/sizes/redis': additional properties 'memroy' not allowed")]
     [InlineData("platform.secrets.stores.aws.regoin=a", "Did you mean platform.secrets.stores.aws.region?")]
     [InlineData("platform.settings.Planet__Sead=1", "Did you mean Planet__Seed?")]
     [InlineData("platform.settings.Planet__Speed=1", "set it in the AppHost")]
-    [InlineData("parameters.gateway.image=a", "Did you mean parameters.gateway.gateway_image?")]
-    [InlineData("config.gateway.Planet__Seed=1", "belongs under platform.settings")]
-    [InlineData("platform.settings.Planet.Seed=1", "platform.settings.Planet must be a single value")]
+    [InlineData("parameters.gateway.image=a", "at '/parameters/gateway': additional properties 'image' not allowed")]
+    [InlineData("config.gateway.Planet__Seed=1", "at '/config/gateway': additional properties 'Planet__Seed' not allowed")]
+    [InlineData("platform.settings.Planet.Seed=1", "at '/settings/Planet': got object")]
     [InlineData("platform.settings.a b=1", "not the name of an environment variable")]
-    [InlineData("platform.coordinators=11", "from 3 to 10")]
+    [InlineData("platform.coordinators=11", "at '/coordinators': maximum: got 11, want 10")]
     [InlineData("platform.scaling.provider=kedda", "one of hpa, keda")]
     [InlineData("platform.scaling.gateway.min=3", "more than its max of 2")]
     [InlineData("platform.sizes.gateway.memory=3000Mi", "more than its memoryMax of 2Gi")]
@@ -35,7 +35,7 @@ public sealed class CheckedValuesTests : IDisposable
     [InlineData("platform.domain=https://example.org", "must be a host name")]
     [InlineData("platform.imageMirror=mirror/hub", "must be a host with a dot or a port")]
     [InlineData("platform.standby=maybe", "must be true or false")]
-    [InlineData("platform.tag=110", "Put it in quotes")]
+    [InlineData("platform.tag=110", "at '/tag': got number, want null or string")]
     [InlineData("platform.secrets.provider=safe", "one of platform.secrets.stores")]
     public async Task A_wrong_value_is_refused_with_its_cause(string set, string cause) =>
         Assert.Contains(cause, await RefusalAsync($"--set={set}"), StringComparison.Ordinal);
@@ -51,7 +51,7 @@ public sealed class CheckedValuesTests : IDisposable
               coordinators: "5"
               settings: { Planet__Seed: 20270104, "Planet:RadiusMetres": 16000, Mine__Small: -0.00001, Mine__On: true }
               front: { edgeAnnotations: { interval: 5 }, ingress: true }
-              backups: { places: s3://one }
+              backups: { places: s3://one, keysCopied: "True" }
               sizes: { alertmanager: *size }
               secrets: { stores: { azurekv: { vaultUrl: a }, aws: { role: b } } }
             config: { gateway: { HTTP_PORTS: 12345678, Mesh__Name: 'a "b" \c' } }
@@ -70,6 +70,17 @@ public sealed class CheckedValuesTests : IDisposable
         Assert.Equal(20e9, claim.Spec.Resources.Requests["storage"].ToDouble());
     }
 
+    [Theory]
+    [InlineData("2")]
+    [InlineData("11")]
+    [InlineData("3.5")]
+    public async Task A_quoted_number_has_the_same_bounds(string count) => Assert.Contains(
+        "must be a whole number from 3 to 10", await RefusalAsync($"--set-string=platform.coordinators={count}"), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task Backups_that_leave_the_cluster_need_copies_of_the_keys() => Assert.Contains(
+        "set platform.backups.keysCopied to true", await RefusalAsync("--set=platform.backups.places={s3://a}"), StringComparison.Ordinal);
+
     [Fact]
     public async Task A_number_that_Helm_has_rounded_is_refused()
     {
@@ -84,7 +95,7 @@ public sealed class CheckedValuesTests : IDisposable
     public async Task Each_image_has_a_registry_also_with_the_short_names_of_1_2(string set, string pattern)
     {
         var chart = await ClusterObjects.RenderAsync(
-            "kind", $"{set},platform.monitoring.elasticsearch=true,platform.backups.places={{s3://a}},platform.images.redis=redis:8.2");
+            "kind", $"{set},platform.monitoring.elasticsearch=true,platform.images.redis=redis:8.2");
 
         Assert.All(
             chart.Pods.SelectMany(pod => pod.Spec.Containers.Concat(pod.Spec.InitContainers ?? [])),

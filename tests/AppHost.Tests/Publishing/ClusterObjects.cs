@@ -63,7 +63,7 @@ internal sealed partial class ClusterObjects(string yaml)
         where policy.Namespace() == pod.Namespace && policy.Spec.PodSelector.MatchExpressions is null && pod.Has(policy.Spec.PodSelector.MatchLabels)
         select policy.Spec;
 
-    [GeneratedRegex("(?m)^apiVersion: (?!cert-manager.io|external-secrets.io|keda.sh|monitoring.coreos.com)")]
+    [GeneratedRegex("(?m)^apiVersion: (?!cert-manager.io|external-secrets.io|keda.sh|monitoring.coreos.com|traefik.io)")]
     private static partial Regex OfKubernetes();
 }
 

@@ -70,12 +70,21 @@ public sealed partial class DatabaseChartTests : IDisposable
 
     [Fact]
     [Trait("Tier", "2")]
-    public async Task A_standby_cluster_has_the_restore_job_alone_and_never_initialises_the_database()
+    public async Task A_standby_cluster_runs_its_mesh_backs_up_only_once_it_is_active_and_never_initialises_the_database()
     {
         var chart = await ClusterObjects.RenderAsync("production", "", "--is-upgrade", $"--values={Published.Values("region-standby")}");
-        var (job, pod) = (Assert.Single(chart.All.OfType<V1CronJob>()), chart.Pod("restore").Spec);
+        var pod = chart.Pod("restore").Spec;
 
-        Assert.True(job.Spec.Suspend);
+        Assert.Equal("true", chart.One<V1ConfigMap>("mesh-settings").Data["Mesh__Standby"]);
+        Assert.DoesNotContain("Mesh__Standby", Production.One<V1ConfigMap>("mesh-settings").Data);
+        Assert.All(
+            from cluster in (ClusterObjects[])[chart, Production]
+            from job in (string[])["backup-hourly", "backup-daily", "backup-weekly", "restore-drill"]
+            select cluster.Pod(job).Spec.Containers[0].Args.Skip(1).Take(2),
+            words => Assert.Equal(["--if-active", "--gateway=http://gateway-service:8080"], words));
+        Assert.True(chart.Permit("backup-daily", "gateway", 8080));
+        Assert.DoesNotContain(chart.Pods, one => one.Name.StartsWith("backup-before", StringComparison.Ordinal));
+        Assert.True(chart.One<V1CronJob>("restore").Spec.Suspend);
         Assert.Equal(["init", "ops", "owner"], pod.InitContainers.Concat(pod.Containers).Select(container => container.Name));
         Assert.Contains(pod.InitContainers[0].Env, variable => variable is { Name: "INITIALISE", Value: "false" });
         Assert.Contains(pod.InitContainers[0].Env, variable => variable.ValueFrom?.SecretKeyRef is { Key: "database-licence", Optional: true });
@@ -90,18 +99,45 @@ public sealed partial class DatabaseChartTests : IDisposable
     {
         var chart = await ClusterObjects.RenderAsync(
             "production", $"platform.database.replicas={replicas},platform.backups.credentials=bucket", "--is-upgrade");
-        var containers = chart.Pods.SelectMany(pod => pod.Spec.Containers.Concat(pod.Spec.InitContainers ?? [])).ToLookup(container => container.Name);
+        var containers = chart.Pods.Where(pod => Regex.IsMatch(pod.Name, "^(backup|restore|cockroachdb)"))
+            .SelectMany(pod => pod.Spec.Containers.Concat(pod.Spec.InitContainers ?? [])).ToLookup(container => container.Name);
 
         Assert.Equal(6, containers["ops"].Count());
         Assert.All(containers["ops"], ops => Assert.Contains(login, ops.Env.Single(one => one.Name == "ConnectionStrings__world").Value));
         Assert.All(containers["ops"].Concat(containers["cockroachdb"]), writer => Assert.Equal("bucket", Assert.Single(writer.EnvFrom).SecretRef.Name));
     }
 
-    private Task<string[]> InitialiseAsync(ClusterObjects chart) =>
-        RunAsync(chart.Pods.Single(pod => pod.Name.StartsWith("cockroachdb-init-", StringComparison.Ordinal)).Spec.Containers[0]);
+    /// <summary>Argo CD renders every sync as an install, and without a cluster.</summary>
+    [Fact]
+    [Trait("Tier", "2")]
+    public async Task Without_a_cluster_an_undeclared_licence_stops_only_the_creation_of_a_world()
+    {
+        var init = InitOf(await ClusterObjects.RenderAsync("kind", "platform.database.replicas=3"));
+
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => RunAsync(init));
+
+        Assert.Contains("\nNo world was created. Without a licence", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("ALTER DATABASE world OWNER TO mesh;", await RunAsync(init, database: "world"));
+        Assert.Contains("CREATE DATABASE IF NOT EXISTS world;", await RunAsync(init, licence: "crl-0"));
+    }
+
+    [Fact]
+    public async Task A_renewed_licence_is_set_on_a_schedule()
+    {
+        var job = Production.Pod("database-licence").Spec.Containers[0];
+
+        Assert.NotEqual(true, Production.One<V1CronJob>("database-licence").Spec.Suspend);
+        Assert.Equal(["SET CLUSTER SETTING enterprise.license = 'crl-0';"], await RunAsync(job, "world", "crl-0"));
+        Assert.Empty(await RunAsync(job, "world"));
+    }
+
+    private static V1Container InitOf(ClusterObjects chart) =>
+        chart.Pods.Single(pod => pod.Name.StartsWith("cockroachdb-init-", StringComparison.Ordinal)).Spec.Containers[0];
+
+    private Task<string[]> InitialiseAsync(ClusterObjects chart) => RunAsync(InitOf(chart));
 
     /// <summary>Runs the init script with a stand-in for cockroach, and returns the statements that it was given.</summary>
-    private async Task<string[]> RunAsync(V1Container init, string database = "")
+    private async Task<string[]> RunAsync(V1Container init, string database = "", string licence = "")
     {
         const string StandIn = """
             : > sent
@@ -120,7 +156,7 @@ public sealed partial class DatabaseChartTests : IDisposable
             _folder,
             [
                 "env", .. init.Env.Where(one => one.Value is not null).Select(one => $"{one.Name}={one.Value}"), "PASSWORD=it's $HOME & \\",
-                $"DATABASE={database}", .. init.Command.SkipLast(1), StandIn + init.Command[^1],
+                $"DATABASE={database}", $"LICENCE={licence}", .. init.Command.SkipLast(1), StandIn + init.Command[^1],
             ]);
         return await File.ReadAllLinesAsync(Path.Combine(_folder, "sent"));
     }

@@ -30,6 +30,35 @@ public sealed class ProviderValuesTests
             select $"{set.Name()} {claim.Spec.StorageClassName} {claim.Spec.Resources.Requests["storage"]}";
     }
 
+    [Theory]
+    [InlineData(false, "traefik.io/v1alpha1/Middleware", "router.middlewares=planetary-survival-gateway@kubernetescrd")]
+    [InlineData(false, "v1", "router.tls=true")]
+    [InlineData(true, "traefik.io/v1alpha1/Middleware", "")]
+    [Trait("Tier", "2")]
+    public async Task On_k3s_Traefik_serves_plain_HTTP_only_if_asked(bool isAsked, string kind, string annotation)
+    {
+        var chart = await ClusterObjects.RenderAsync(
+            "k3s", $"platform.front.edgeHost=192.0.2.1{(isAsked ? ",platform.front.plainHttp=true" : "")}", $"--api-versions={kind}");
+
+        Assert.Equal(annotation, string.Concat(
+            from one in chart.One<V1Ingress>("gateway").Metadata.Annotations
+            where one.Key.StartsWith("traefik.", StringComparison.Ordinal)
+            select $"{one.Key.Split('/')[1]}={one.Value}"));
+        Assert.Equal(
+            annotation.Contains('@') ? ["https"] : [], chart.Custom("Middleware").Select(one => $"{one["spec"]!["redirectScheme"]!["scheme"]}"));
+    }
+
+    [Fact]
+    [Trait("Tier", "2")]
+    public async Task A_new_world_runs_its_game_unless_the_values_say_otherwise()
+    {
+        const string Setting = "Game__ActivateInNewWorld";
+        var without = await ClusterObjects.RenderAsync("kind", $"platform.settings.{Setting}=false");
+
+        Assert.Equal("true", ClusterObjects.Production().One<V1ConfigMap>("mesh-settings").Data[Setting]);
+        Assert.Equal("false", without.One<V1ConfigMap>("mesh-settings").Data[Setting]);
+    }
+
     [Fact]
     [Trait("Tier", "2")]
     public async Task On_kind_the_cluster_publishes_the_node_ports()

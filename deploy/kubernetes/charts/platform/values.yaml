@@ -3,7 +3,7 @@
 # The chart uses a namespace that exists as it is. It creates a missing one, and keeps it when it is uninstalled.
 namespace: planetary-survival
 monitoringNamespace: monitoring
-# Set this to false if the namespaces exist and the chart is rendered without a cluster, as by Argo CD.
+# False is only for namespaces that the chart has never rendered, if it is rendered without a cluster, as by Argo CD.
 createNamespaces: true
 
 # The base domain. The ingress serves DOMAIN, api.DOMAIN, coordinator.DOMAIN and monitoring.DOMAIN.
@@ -29,7 +29,7 @@ settings: {}
 # True for a standby cluster, whose mesh waits until deploy/takeover gives it the world.
 standby: false
 
-# An update of the coordinators or the database is refused while one of their pods is not ready. To mend such pods by an update, name them here,
+# An upgrade is refused while a pod of the coordinators or the database is not ready. To mend such pods by an upgrade, name them here,
 # such as [cockroachdb-0].
 mend: []
 
@@ -71,7 +71,7 @@ storage:
   parameters: { type: gp3, iops: "3000", throughput: "125", encrypted: "true" }
 
 secrets:
-  # helm: `helm install` generates random secrets, which Helm never changes. Otherwise the name of a store below, read through External Secrets.
+  # helm: a job in the cluster generates the keys that are missing. Otherwise the name of a store below, read through External Secrets.
   provider: helm
   # The name of the secret in that store. docs/deploy.md lists its properties.
   key: planetary-survival
