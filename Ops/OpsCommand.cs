@@ -8,6 +8,7 @@ using PlanetarySurvival.Ops.Completion;
 using PlanetarySurvival.Ops.Content;
 using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Inspecting;
+using PlanetarySurvival.Ops.Keys;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Messages;
 using PlanetarySurvival.Ops.Operators;
@@ -43,6 +44,7 @@ internal static partial class OpsCommand
             .. StuckCommands.Create(output, errors),
             .. PlayerCommands.Create(output, errors),
             KeyCommands.Create(output, errors),
+            SecretsCommand.Create(output, errors),
             .. BackupCommands.Create(output, errors, TimeProvider.System),
             ContentCommands.Create(output, errors),
             GameCommands.Create(output, errors),

@@ -69,7 +69,12 @@ internal static class KubernetesShapes
 
         var claim = new V1PersistentVolumeClaim
         {
-            Metadata = new() { Name = "data" },
+            // A claim gets the selector's labels, by which Argo CD may take it for an object that has left the chart.
+            Metadata = new()
+            {
+                Name = "data",
+                Annotations = new Dictionary<string, string> { ["argocd.argoproj.io/sync-options"] = "Prune=false,Delete=false" },
+            },
             Spec = new()
             {
                 StorageClassName = Platform.Value("storage", "class"),
@@ -79,6 +84,8 @@ internal static class KubernetesShapes
         };
         resource.Container.VolumeMounts.Add(new() { Name = claim.Metadata.Name, MountPath = path });
 
+        // The chart's admission policy reads this.
+        deployment.Metadata.EnsureAnnotations()["planetary-survival/mend"] = "{{ join `,` .Values.platform.mend }}";
         resource.Workload = new V1StatefulSet
         {
             Metadata = deployment.Metadata,

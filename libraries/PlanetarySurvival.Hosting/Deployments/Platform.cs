@@ -20,10 +20,6 @@ internal static class Platform
     /// <summary>One of its values, by the keys that lead there, as a template asks for it.</summary>
     public static string Value(params string[] keys) => $"{{{{ index .Values.platform {string.Join(' ', keys.Select(key => $"`{key}`"))} }}}}";
 
-    /// <summary>The secret that has a generated key. For a service's API key, only the chart can tell.</summary>
-    public static string SecretOfGenerated(string key) =>
-        key.EndsWith("-api-key", StringComparison.Ordinal) ? Include("secretOfApiKey", key) : Secrets;
-
     /// <summary>The secret that has a secret parameter of the mesh: <see cref="Supplied"/>, unless the cluster has it elsewhere.</summary>
     public static string SecretOfParameter(string key) => Include("secretOfParameter", key);
 

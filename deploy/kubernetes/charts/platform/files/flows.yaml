@@ -5,6 +5,7 @@ flows:
   - { from: [anybody], to: [gateway], tcp: [8443], udp: [7777] }
   - { from: [ingress, ops], to: [gateway], tcp: [8080] }
   - { from: [ops], to: [gateway], udp: [7777] }
+  - { from: [ops], to: [mesh-coordinator], tcp: [8080] }
   - { from: [anybody], to: [game-server], tcp: [7778], udp: [7778] }
   {{- with .Values.services }}
   - { from: {{ toJson . }}, to: [gateway], tcp: [8080] }
@@ -24,12 +25,13 @@ flows:
   - { from: [game-server, mesh-coordinator, gateway, ops, cockroachdb], to: [cockroachdb], tcp: [26257] }
   - { from: [game-server, mesh-coordinator, gateway, ops, cockroachdb], to: [database], tcp: [5432, 26257] }
   - { from: [database], to: [cockroachdb], tcp: [26257] }
+  - { from: [cockroachdb, ops], to: [backup-store], tcp: [8333] }
   - { from: [game-server, gateway], to: [redis], tcp: [6380] }
   - { from: [redis], to: [redis], tcp: [6379, 26379] }
 
   # The cluster; buckets and the identity for them, the licence's telemetry, Slack and PagerDuty, a store for logs.
   - { from: [game-server, mesh-coordinator, gateway, ops, cockroachdb, redis, prometheus, alertmanager, grafana, fluent-bit, kibana], to: [dns], tcp: [53], udp: [53] }
-  - { from: [mesh-coordinator, prometheus, kube-state-metrics, fluent-bit], to: [api-server], tcp: [443, 6443, 8443] }
+  - { from: [mesh-coordinator, ops-keys, prometheus, kube-state-metrics, fluent-bit], to: [api-server], tcp: [443, 6443, 8443] }
   {{- if include "platform.readsNodes" . }}
   - { from: [game-server], to: [api-server], tcp: [443, 6443, 8443] }
   {{- end }}

@@ -1,6 +1,7 @@
 {{/* The roles that pods of this installation play, with blanks between them. */}}
 {{- define "platform.roles" -}}
-{{- $monitoring := .Values.monitoring }}{{ $roles := list "game-server" "mesh-coordinator" "gateway" "redis" "ops" }}
+{{- $monitoring := .Values.monitoring }}{{ $roles := list "game-server" "mesh-coordinator" "gateway" "redis" "ops" "ops-keys" }}
+{{- if include "platform.storesBackups" . }}{{ $roles = append $roles "backup-store" }}{{ end }}
 {{- if .Values.database.replicas }}{{ $roles = append $roles "cockroachdb" }}{{ end }}
 {{- if not (include "platform.usesOperator" .) }}
 {{- $roles = concat $roles (list "prometheus" "alertmanager" "grafana" "node-exporter" "kube-state-metrics" "fluent-bit") }}
@@ -69,7 +70,7 @@
 {{/* All that follow take (list $ ROLE …). */}}
 {{- define "platform.namespace" -}}
 {{- $values := (first .).Values -}}
-{{- $roles := concat (list "game-server" "mesh-coordinator" "gateway" "redis" "cockroachdb" "ops") ($values.services | default list) -}}
+{{- $roles := concat (list "game-server" "mesh-coordinator" "gateway" "redis" "cockroachdb" "ops" "ops-keys" "backup-store") ($values.services | default list) -}}
 {{ has (index . 1) $roles | ternary $values.namespace $values.monitoringNamespace }}
 {{- end }}
 
@@ -132,6 +133,9 @@ spec:
 {{ include "platform.object" (list (first .) $role "v1/Service" (print $role "-headless")) }}
 spec: { clusterIP: None, publishNotReadyAddresses: true, selector: {{ include "platform.label" $role }} }
 {{ include "platform.object" (list (first .) $role "apps/v1/StatefulSet") }}
+  {{- if eq $role "cockroachdb" }}
+  annotations: { planetary-survival/mend: {{ join "," $values.mend | quote }} }
+  {{- end }}
 spec:
   serviceName: {{ $role }}-headless
   replicas: {{ last . }}
@@ -158,6 +162,9 @@ spec:
 {{- $role := index . 1 }}
 {{- range until (int (index . 2)) }}
 {{ include "platform.object" (list (first $) $role "v1/Service" (printf "%s-%d-service" $role .)) }}
+  {{- if eq $role "mesh-coordinator" }}
+  annotations: {{ omit (include "platform.kept" $ | fromYaml) "helm.sh/resource-policy" | toJson }}
+  {{- end }}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: {{ $role }}, statefulset.kubernetes.io/pod-name: {{ $role }}-{{ . }} }

@@ -81,6 +81,22 @@ Volumes and keys cannot move to another namespace. Set platform.namespace to {{ 
 
 platform.coordinators cannot be lowered to {{ .Values.coordinators }}, because any member may be a Raft voter. Set it to its former value again.
 {{- end }}
+{{- /* guard.yaml refuses the same, but only halfway through an upgrade, and it knows no pod's name. */}}
+{{- range $role := list "cockroachdb" "mesh-coordinator" }}
+{{- $count := int (include "platform.installedSet" (list $ $role) | fromJson).replicas }}{{ $down := list }}{{ $mend := $.Values.mend | default list }}
+{{- range until $count }}
+{{- $name := printf "%s-%d" $role . }}{{ $pod := lookup "v1" "Pod" $namespace $name }}{{ $isReady := false }}
+{{- range dig "status" "conditions" list $pod }}{{ if eq .type "Ready" }}{{ $isReady = eq .status "True" }}{{ end }}{{ end }}
+{{- if or (not $isReady) $pod.metadata.deletionTimestamp }}{{ $down = append $down $name }}
+{{- else if has $name $mend }}{{ include "platform.warn" (list $ (printf "%s is ready. Take it out of platform.mend." $name)) }}
+{{- end }}
+{{- end }}
+{{- if and (lt (len $down) $count) (ne (len (concat $mend $down | uniq)) (len (uniq $mend))) }}
+
+Not ready: {{ join ", " $down }}. An update would stop another pod of {{ $role }}, and could lose the quorum. Wait until all are ready.
+If this upgrade mends them, or does not change {{ $role }}, add --set 'platform.mend={ {{- concat $mend $down | uniq | join "," -}} }'.
+{{- end }}
+{{- end }}
 {{- $database := include "platform.installedSet" (list $ "cockroachdb") }}
 {{- $nodes := int (fromJson $database).replicas }}{{ $wanted := int .Values.database.replicas }}
 {{- $isExternal := (.Values.external).world }}

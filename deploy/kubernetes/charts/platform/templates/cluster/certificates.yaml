@@ -7,29 +7,8 @@ redis-tls: { user: redis-master, names: [redis-master] }
 mesh-tls: { user: mesh, names: [] }
 root-tls: { user: root, names: [] }
 {{- end }}
-{{- $certificates := include "platform.certificates" . | fromYaml }}
-{{- $isOfHelm := eq .Values.certificates.provider "helm" }}
-
-{{- /* The authority's key is kept nowhere, so the certificates can only be made together. */}}
-{{- $present := list }}{{ $authority := "" }}
-{{- range $name, $_ := $certificates }}{{ if lookup "v1" "Secret" $.Values.namespace $name }}{{ $present = append $present $name }}{{ end }}{{ end }}
-{{- if and $isOfHelm .Values.found.cluster (lt (len $present) (len $certificates)) }}
-{{- with $present }}
-{{- fail (printf "Nothing was changed. An internal certificate is missing. If the others below are the chart's, delete them, repeat this command, and restart all pods:\n  kubectl -n %s delete secret %s" $.Values.namespace (join " " .)) }}
-{{- end }}
-{{- $authority = genCA "Planetary Survival" 3650 }}
-{{- end }}
-{{- range $name, $one := $certificates }}
-{{- $data := and $isOfHelm (dict "ca.crt" "" "tls.crt" "" "tls.key" "") }}
-{{- with $authority }}
-{{- $made := genSignedCert $one.user nil $one.names 3650 . }}
-{{- $data = dict "ca.crt" (b64enc .Cert) "tls.crt" (b64enc $made.Cert) "tls.key" (b64enc $made.Key) }}
-{{- end }}
-{{- include "platform.keptSecret" (list $ "ops" $name $data) }}
-{{- end }}
-
-{{- if not $isOfHelm }}
-{{- range $name, $one := $certificates }}
+{{- if ne .Values.certificates.provider "helm" }}
+{{- range $name, $one := include "platform.certificates" . | fromYaml }}
 {{ include "platform.object" (list $ "ops" "cert-manager.io/v1/Certificate" $name) }}
 spec:
   secretName: {{ $name }}

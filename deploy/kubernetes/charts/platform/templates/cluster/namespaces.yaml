@@ -1,5 +1,5 @@
 {{- /*
-A missing namespace is created by a hook, because the hooks for the keys need it. One that exists is left alone, unless release 1.2 or an earlier one has
+A missing namespace is created by a hook, so that no revision lists it. One that exists is left alone, unless release 1.2 or an earlier one has
 created it. Helm itself creates the release's. The node exporter and Fluent Bit have to see their node. All other pods would pass as restricted.
 */}}
 {{- range $name, $profile := dict .Values.namespace "restricted" .Values.monitoringNamespace "privileged" }}
@@ -29,7 +29,12 @@ metadata:
   name: {{ $name }}
   labels: { pod-security.kubernetes.io/enforce: {{ $profile }} }
   annotations:
-    helm.sh/resource-policy: keep
-    {{- if and $isMissing $.Values.found.cluster }}{{ include "platform.createdOnce" -2 | nindent 4 }}{{ end }}
+    {{- include "platform.kept" $ | nindent 4 }}
+    {{- if and $isMissing $.Values.found.cluster }}
+    {{- /* The default policy would first delete a namespace that has appeared meanwhile. */}}
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-weight: "-2"
+    helm.sh/hook-delete-policy: hook-failed
+    {{- end }}
 {{- end }}
 {{- end }}

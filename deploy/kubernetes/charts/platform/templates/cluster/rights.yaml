@@ -1,3 +1,18 @@
+{{- /* (list $ ROLE NAMESPACE RULES) */}}
+{{- define "platform.role" }}
+{{- $role := index . 1 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: {{ $role }}, namespace: {{ index . 2 }} }
+rules: {{- toYaml (last .) | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: {{ $role }}, namespace: {{ index . 2 }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }} }
+subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" . }} }]
+{{- end }}
 {{- define "platform.rights" }}
 mesh-coordinator:
   - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [game-server], verbs: [get, patch] }
@@ -23,17 +38,7 @@ imagePullSecrets: [{{ range . }}{ name: {{ . }} }, {{ end }}]
 {{- end }}
 {{- if $rules }}
 {{- range compact (list $.Values.namespace (eq $role "prometheus" | ternary $.Values.monitoringNamespace "")) }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: { name: {{ $role }}, namespace: {{ . }} }
-rules: {{- toYaml $rules | nindent 2 }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: { name: {{ $role }}, namespace: {{ . }} }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }} }
-subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" (list $ $role) }} }]
+{{- include "platform.role" (list $ $role . $rules) }}
 {{- end }}
 {{- end }}
 {{- end }}

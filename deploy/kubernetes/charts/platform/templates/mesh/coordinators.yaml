@@ -2,9 +2,6 @@
 {{- $ports := "[{ name: http, port: 8080 }, { name: grpc, port: 9090 }, { name: raft, port: 7946 }, { name: gossip, port: 7946, protocol: UDP }]" }}
 {{- include "platform.addresses" (list $ "mesh-coordinator" .Values.coordinators $ports) }}
 {{ include "platform.object" (list $ "mesh-coordinator" "v1/ConfigMap" "mesh-settings") }}
-  {{- with .Values.found.handover }}
-  annotations: { planetary-survival/keys-handed-over: {{ quote . }} }
-  {{- end }}
 data:
   {{- $settings := deepCopy .Values.settings }}
   {{- range $name, $port := dict "Grafana" 3000 "Prometheus" 9090 "AlertManager" 9093 }}

@@ -7,7 +7,7 @@ other templates expect. They read what it has found in the cluster from .Values.
 {{- with print (include "platform.checkSettings" .) (include "platform.checkSizes" .) }}{{ fail . }}{{ end }}
 {{- $_ := set .Values "found" (dict "warnings" list) }}
 {{- if lookup "v1" "Namespace" "" "kube-system" }}
-{{- $_ := set .Values.found "cluster" true }}{{ include "platform.findHandover" . }}
+{{- $_ := set .Values.found "cluster" true }}
 {{- with print (include "platform.checkKeys" .) (include "platform.checkVolumes" .) (include "platform.checkChanges" .) (include "platform.checkNeighbours" .) }}
 {{- fail (print "Nothing was changed." .) }}
 {{- end }}
