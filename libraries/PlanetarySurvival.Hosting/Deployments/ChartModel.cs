@@ -100,12 +100,12 @@ internal sealed class ChartModel
         }
         else if (isOfMesh && value is ParameterResource { Secret: true } parameter)
         {
-            var secret = generated is null ? Platform.SecretOfParameter(parameter.Name) : Platform.SecretOfGenerated(generated);
+            var secret = generated is null ? Platform.SecretOfParameter(parameter.Name) : Platform.Secrets;
             objects.AddSecretFile(name, secret, generated ?? Supply(parameter.Name, parameter));
         }
         else if (generated is not null)
         {
-            objects.SetFromSecret(name, Platform.SecretOfGenerated(generated), generated);
+            objects.SetFromSecret(name, Platform.Secrets, generated);
         }
         else
         {

@@ -66,11 +66,15 @@ internal sealed class ControlPlane : IAsyncDisposable
     public Task RunAsync(params string[] command) => ChildProcess.RunAsync(_folder, [.. command, "--kubeconfig=admin"]);
 
     /// <summary>Installs the chart for development, or upgrades it, with these further arguments.</summary>
-    public Task DeployAsync(params string[] more) => RunAsync(
-    [
-        "helm", "upgrade", "--install", "planet", Chart, "--values", Path.Combine(Chart, "values", "development.yaml"),
-        "--set", "platform.front.edgeHost=127.0.0.1", .. more,
-    ]);
+    public async Task DeployAsync(params string[] more)
+    {
+        await RunAsync(
+        [
+            "helm", "upgrade", "--install", "planet", Chart, "--values", Path.Combine(Chart, "values", "development.yaml"),
+            "--set", "platform.front.edgeHost=127.0.0.1", .. more,
+        ]);
+        await this.RunKeyJobsAsync(Namespace);
+    }
 
     /// <summary>Makes the kinds of the operators known, but not their fields: <c>.ci/validate</c> checks those.</summary>
     public async Task DefineOperatorKindsAsync()
@@ -106,8 +110,11 @@ internal sealed class ControlPlane : IAsyncDisposable
     }
 
     /// <summary>A kubeconfig with the rights that the chart gives a role.</summary>
-    public async Task<string> AccessOfAsync(string role) => WriteAccess(role, (await Client.CoreV1.CreateNamespacedServiceAccountTokenAsync(
-        new Authenticationv1TokenRequest { Spec = new V1TokenRequestSpec { Audiences = [] } }, role, Namespace)).Status.Token);
+    public async Task<string> AccessOfAsync(string role, string space = Namespace)
+    {
+        var request = new Authenticationv1TokenRequest { Spec = new V1TokenRequestSpec { Audiences = [] } };
+        return WriteAccess(role, (await Client.CoreV1.CreateNamespacedServiceAccountTokenAsync(request, role, space)).Status.Token);
+    }
 
     public async ValueTask DisposeAsync()
     {

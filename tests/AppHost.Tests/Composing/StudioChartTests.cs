@@ -38,7 +38,7 @@ public sealed class StudioChartTests : IDisposable
         var files = chart.Pod("gateway").SecretFiles;
         Assert.Equal("mesh-secrets/my-shop-api-key", files["ServiceKeys__Operator__my-shop"]);
         Assert.Equal("supplied-settings/steam", files["Steam__ApiKey"]);
-        Assert.Contains("my-shop-api-key", chart.One<V1Secret>("mesh-secrets").Data);
+        Assert.Contains("my-shop-api-key", chart.GeneratedKeys("planetary-survival", "mesh-secrets"));
         Assert.Equal("planetary-survival", chart.One<V1ServiceAccount>("my-shop").Namespace());
         Assert.Equal((true, false), (chart.Permit("my-shop", "gateway", 8080), chart.Permit("my-shop", "cockroachdb", 26257)));
         Assert.Equal("9000", chart.One<V1ConfigMap>("game-server-config").Data["Planet__RadiusMetres"]);

@@ -90,14 +90,11 @@ public sealed partial class ChartTests : IDisposable
     [Trait("Tier", "2")]
     public async Task No_secret_lies_in_the_repository()
     {
-        var values = (await ClusterObjects.DevelopmentAsync()).All.OfType<V1Secret>().SelectMany(secret => secret.Data.Values).ToList();
-
-        Assert.NotEmpty(values);
-        Assert.All(values, value => Assert.Empty(value ?? []));
+        Assert.Empty((await ClusterObjects.DevelopmentAsync()).All.OfType<V1Secret>());
         Assert.Empty(Production.All.OfType<V1Secret>());
     }
 
-    /// <summary>In development Helm makes the secrets itself, all but the public certificate, which is optional.</summary>
+    /// <summary>In development a job makes the secrets, all but the public certificate, which is optional.</summary>
     [Fact]
     [Trait("Tier", "2")]
     public async Task Each_volume_setting_and_secret_that_a_pod_asks_for_is_there()
@@ -117,13 +114,15 @@ public sealed partial class ChartTests : IDisposable
             foreach (var name in volumes.Select(volume => volume.ConfigMap?.Name).Concat(sources.Select(source => source.ConfigMapRef?.Name)).OfType<string>())
                 Near<V1ConfigMap>(name);
             foreach (var secret in sources.Select(source => source.SecretRef).Where(secret => secret is { Optional: not true }))
-                Near<V1Secret>(secret.Name);
+                Keys(secret.Name);
             foreach (var secret in volumes.Select(volume => volume.Secret).Where(secret => secret is { Optional: not true }))
-                Assert.Subset(Near<V1Secret>(secret.SecretName).Data.Keys.ToHashSet(), (secret.Items ?? []).Select(item => item.Key).ToHashSet());
+                Assert.Subset(Keys(secret.SecretName), (secret.Items ?? []).Select(item => item.Key).ToHashSet());
             foreach (var file in pod.SecretFiles.Values.Select(file => file.Split('/')))
-                Assert.Contains(file[1], Near<V1Secret>(file[0]).Data);
+                Assert.Contains(file[1], Keys(file[0]));
             foreach (var secret in variables.Select(variable => variable.ValueFrom?.SecretKeyRef).OfType<V1SecretKeySelector>())
-                Assert.Contains(secret.Key, Near<V1Secret>(secret.Name).Data);
+                Assert.True(Keys(secret.Name).Contains(secret.Key) || secret is { Key: "database-licence", Optional: true }, secret.Key);
+
+            HashSet<string> Keys(string name) => chart.GeneratedKeys(pod.Namespace, name);
 
             T Near<T>(string name) where T : IMetadata<V1ObjectMeta> =>
                 Assert.Single(chart.All.OfType<T>(), one => (one.Namespace(), one.Name()) == (pod.Namespace, name));

@@ -33,6 +33,15 @@ internal sealed partial class ClusterObjects(string yaml)
         where template is not null
         select new PlannedPod(one.Name(), one.Namespace(), template.Metadata.Labels, template.Spec);
 
+    /// <summary>The keys that the chart's job generates in a secret. There must be some.</summary>
+    public HashSet<string> GeneratedKeys(string space, string secret)
+    {
+        var job = Pods.Single(pod => pod.Spec.ServiceAccountName == "ops-keys");
+        var wanted = job.Spec.Containers.Single().Args.Select(argument => argument.Split('='))
+            .Single(parts => parts.Length == 3 && (parts[1] == $"{space}/{secret}" || (parts[1] == secret && space == job.Namespace)));
+        return wanted[0] == "--keys" ? [.. wanted[2].Split(',')] : ["ca.crt", "tls.crt", "tls.key"];
+    }
+
     /// <summary>The production objects that the repository keeps for review.</summary>
     public static ClusterObjects Production() => new(File.ReadAllText(SourceRoot.Find("deploy", "kubernetes", "rendered", "production", "objects.yaml")));
 

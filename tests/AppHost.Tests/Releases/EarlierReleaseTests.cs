@@ -52,7 +52,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         Assert.Equal("images.test/gateway:next images.test/game-server:next images.test/mesh-coordinator:next", await ImagesAsync(release));
         Assert.Equal("1 1 1", await ReplicasAsync(release));
         Assert.Equal(3, (await release.KubectlAsync("get", "hpa,scaledobjects", "--output=name")).Split('\n').Length);
-        Assert.Equal(keys, await release.KeysAsync());
+        await release.AssertKeptAsync(keys);
         if (values.EndsWith("standby", StringComparison.Ordinal))
         {
             Assert.DoesNotContain("backup-before", await release.KubectlAsync("get", "jobs"));
@@ -146,6 +146,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
 
         // Only this chart takes the image of a service that it does not have.
         await release.InstallEarlierAsync(HelmCluster.KeysInRevisions, "--set=parameters.shop.shop_image=shop:latest");
+        await release.KubectlAsync("annotate", "secrets", "--all", "--overwrite", "helm.sh/resource-policy=keep");
         await using var appHost = new AppHostProcess();
         appHost.Install("helm", "kubectl");
         File.Copy(cluster.Plane.AdminAccess, Path.Combine(appHost.Folder, "kubeconfig"));

@@ -38,7 +38,7 @@ public sealed class HelmCluster : ICollectionFixture<HelmCluster>, IAsyncDisposa
         var program = await FindHelmAsync(helm);
         SystemPart.Require(program is not null, $"Helm {helm}, as helm or helm{helm},");
         await (_start ??= StartAsync());
-        return new Release(this, program!, $"planet{++_releases}");
+        return new Release(this, program!, helm, $"planet{++_releases}");
     }
 
     /// <summary>The folder with the chart of one of the two commits above.</summary>

@@ -1,14 +1,19 @@
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using k8s;
 using k8s.Models;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Releases;
 
-/// <summary>Nothing that Helm does changes a key.</summary>
+/// <summary>No way of applying the chart changes a key.</summary>
 [Collection<HelmCluster>]
 [Trait("Tier", "2")]
 public sealed class KeyTests(HelmCluster cluster)
 {
+    // No uninstall would free the class for the next test.
+    private const string NoClass = "--set=platform.storage.provisioner=";
+
     [Theory]
     [InlineData(3)]
     [InlineData(4)]
@@ -17,9 +22,19 @@ public sealed class KeyTests(HelmCluster cluster)
         await using var release = await cluster.NewReleaseAsync(helm);
         await release.InstallAsync();
         var volume = (await release.ClaimAsync("data-cockroachdb-0")).Uid();
-        Assert.Equal(
-            ["mesh-secrets/database-licence", "monitoring-secrets/pagerduty-key", "monitoring-secrets/slack-url"],
-            (await release.KeysAsync()).Where(key => key.Value.Length < 64).Select(key => key.Key).Order());
+        var generated = await release.KeysAsync();
+        Assert.All(generated.Values, value => Assert.True(value.Length >= 64));
+        var record = await release.ReadAsync("get", "all", release.Name);
+        Assert.DoesNotContain("kind: Secret\n", record);
+        Assert.All(generated.Values, value => Assert.DoesNotContain(value, record));
+        AssertCertificates(generated);
+        await release.KubectlAsync("create", "secret", "generic", "theirs");
+        foreach (var request in (string[])["get secret theirs", "create secret generic other", "delete secret mesh-secrets"])
+        {
+            var refusal = await release.FailKubectlAsync([.. request.Split(' '), $"--as=system:serviceaccount:{release.Name}:ops-keys"]);
+            Assert.Contains("forbidden", refusal);
+        }
+
         await release.SetKeyAsync("tls.key", "renewed"u8.ToArray(), "redis-tls");
         var keys = await ReplaceKeysAsync(release);
 
@@ -35,6 +50,81 @@ public sealed class KeyTests(HelmCluster cluster)
     }
 
     [Theory]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    public async Task Rendered_manifests_get_their_keys_in_the_cluster_and_no_writer_can_empty_one(int helm)
+    {
+        await using var release = await cluster.NewReleaseAsync(helm);
+        await release.ApplyRenderedAsync(0, NoClass);
+        await release.ClaimAsync("data-cockroachdb-0");
+        var keys = await release.KeysAsync();
+        Assert.Contains("mesh-secrets/account-keys", keys);
+
+        await release.ApplyRenderedAsync(0, NoClass);
+        await release.ApplyRenderedAsync(0, NoClass, "--set=platform.tag=next");
+        Assert.Equal("The secrets are complete.", (await release.MakeKeysAsync()).Trim());
+
+        await release.WaitForGuardAsync();
+        foreach (var (secret, data) in ((string, string)[])
+            [("mesh-secrets", "account-keys: ''"), ("mesh-secrets", "backup-key: null"), ("root-tls", "tls.key: ''")])
+        {
+            Assert.Contains("may not be emptied", await release.FailKubectlAsync("patch", "secret", secret, $"--patch=data: {{ {data} }}"));
+        }
+
+        Assert.Equal(keys, await release.KeysAsync());
+        await release.SetKeyAsync("database-licence", "optional"u8.ToArray());
+        await release.SetKeyAsync("database-licence", []);
+
+        // Argo CD prunes what has left the rendering, as these namespaces do with createNamespaces: false.
+        Assert.Equal("Prune=false Prune=false Prune=false Prune=false,Delete=false", await release.KubectlAsync(
+            "get", $"namespace/{release.Name}", $"namespace/{release.Monitoring}", "secret/mesh-secrets", "pvc/data-game-server-0",
+            @"--output=jsonpath={.items[*].metadata.annotations.argocd\.argoproj\.io/sync-options}"));
+
+        // Here no check of Helm's comes before the job.
+        await release.KubectlAsync("delete", "secret", "mesh-secrets");
+        await release.ApplyRenderedAsync(0, NoClass);
+        await release.KubectlAsync("annotate", "jobs", "--all", "tests/ran-");
+        Assert.Contains("has a world's volumes", await release.MakeKeysAsync(3));
+        Assert.DoesNotContain("mesh-secrets/mesh-secret", await release.KeysAsync());
+    }
+
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(4, false)]
+    public async Task Rendered_manifests_take_over_from_1_3_and_make_no_new_keys_for_its_world(int helm, bool hasKeys)
+    {
+        await using var release = await cluster.NewReleaseAsync(helm);
+        await release.InstallEarlierAsync(HelmCluster.LastRelease, NoClass);
+        var created = (await release.ClaimAsync("data-cockroachdb-0")).CreationTimestamp();
+        await release.StopAsync();
+        var keys = await release.KeysAsync();
+        if (!hasKeys)
+            await release.KubectlAsync("delete", "secret", "mesh-secrets", "redis-tls");
+        await Wait.UntilAsync(() => DateTime.UtcNow > created!.Value.AddSeconds(1), "the volume is older than what is applied next");
+
+        await release.ApplyRenderedAsync(0, NoClass);
+
+        if (hasKeys)
+        {
+            await release.AssertKeptAsync(keys);
+            return;
+        }
+
+        // Release 1.3 did not keep the key of its certificates' authority.
+        WriteCopies();
+        foreach (var problem in (string[])["lacks account-keys and backup-key", "certificate is missing"])
+        {
+            var refusal = await release.MakeKeysAsync(3);
+            Assert.Contains(problem, refusal);
+            await release.FollowAsync(refusal);
+            await release.KubectlAsync("annotate", "jobs", "--all", "tests/ran-");
+        }
+
+        keys = await release.KeysAsync();
+        Assert.Equal(Convert.ToBase64String("copy"u8), keys["mesh-secrets/account-keys"]);
+        AssertCertificates(keys);
+    }
+
+    [Theory]
     [InlineData(3)]
     [InlineData(4)]
     public async Task A_release_of_1_2_keeps_its_keys_although_its_revisions_have_older_ones(int helm)
@@ -47,7 +137,7 @@ public sealed class KeyTests(HelmCluster cluster)
         await release.FailAsync([.. release.Upgrade(), "--wait", "--timeout=1s"]);
         await release.UpgradeAsync();
         await release.UpgradeAsync();
-        Assert.Equal(keys, await release.KeysAsync());
+        await release.AssertKeptAsync(keys);
 
         keys = await ReplaceKeysAsync(release);
         await release.UpgradeAsync();
@@ -55,11 +145,13 @@ public sealed class KeyTests(HelmCluster cluster)
         await release.WaitForGuardAsync();
         await release.FailAsync("rollback", release.Name, "1");
         await release.UpgradeAsync();
-        Assert.Contains("Helm may not replace keys", await release.FailAsync("rollback", release.Name, "3"));
+
+        // This revision has no keys that it could bring back.
+        await release.HelmAsync("rollback", release.Name, "3");
         await release.HelmAsync("uninstall", release.Name);
         await release.InstallAsync();
         await release.UpgradeAsync();
-        Assert.Equal(keys, await release.KeysAsync());
+        await release.AssertKeptAsync(keys);
     }
 
     [Theory]
@@ -75,7 +167,7 @@ public sealed class KeyTests(HelmCluster cluster)
         await release.UpgradeAsync();
         await release.UpgradeAsync();
 
-        Assert.Equal(keys, await release.KeysAsync());
+        await release.AssertKeptAsync(keys);
     }
 
     /// <summary>As after "kubectl replace", or where Terraform manages the namespace.</summary>
@@ -93,9 +185,11 @@ public sealed class KeyTests(HelmCluster cluster)
             await release.KubectlAsync(
                 "patch", $"namespace/{release.Name}", "secret/mesh-secrets", "--type=merge",
                 """--patch={"metadata":{"annotations":null}}""");
+            if (upgrade == 0)
+                await release.FollowAsync(await release.RefuseAsync(release.Upgrade()));
             await release.UpgradeAsync();
 
-            Assert.Equal(keys, await release.KeysAsync());
+            await release.AssertKeptAsync(keys);
             Assert.Null((await release.Client.CoreV1.ReadNamespaceAsync(release.Name)).DeletionTimestamp());
         }
     }
@@ -108,21 +202,50 @@ public sealed class KeyTests(HelmCluster cluster)
         await using var release = await cluster.NewReleaseAsync(helm);
         await release.InstallAsync();
         await release.ClaimAsync("data-cockroachdb-0");
-        await release.KubectlAsync("delete", "secret", "mesh-secrets", "redis-tls");
-        File.WriteAllText(Path.Combine(cluster.Folder, "account-keys"), "copy");
-        File.WriteAllText(Path.Combine(cluster.Folder, "backup-key"), "copy");
 
-        foreach (var problem in (string[])["not its secret mesh-secrets", "mesh-secrets is incomplete", "certificate is missing"])
-        {
-            var refusal = await release.RefuseAsync(release.Upgrade());
-            Assert.Contains(problem, refusal);
-            await release.FollowAsync(refusal);
-        }
-
+        // The first job has not run, as with a wrong image. These volumes are empty.
         await release.UpgradeAsync();
+        var before = await release.KeysAsync();
+        await release.KubectlAsync("delete", "secret", "mesh-secrets", "redis-tls");
+        WriteCopies();
+
+        var refusal = await release.RefuseAsync(release.Upgrade());
+        Assert.Contains("not its secret mesh-secrets", refusal);
+        await release.FollowAsync(refusal);
+        await release.UpgradeAsync();
+
         var keys = await release.KeysAsync();
         Assert.Equal(Convert.ToBase64String("copy"u8), keys["mesh-secrets/account-keys"]);
-        Assert.Equal(keys["root-tls/ca.crt"], keys["redis-tls/ca.crt"]);
+        Assert.Equal(before["root-tls/tls.key"], keys["root-tls/tls.key"]);
+        AssertCertificates(keys);
+        var secret = await release.Client.CoreV1.ReadNamespacedSecretAsync("mesh-secrets", release.Name);
+        Assert.Equal("cache-password,database-password,mesh-secret,ticket-secret", secret.GetAnnotation("planetary-survival/generated"));
+    }
+
+    private static void AssertCertificates(Dictionary<string, string> keys)
+    {
+        foreach (var (secret, user, host) in ((string, string, string?)[])
+        [
+            ("cockroachdb-tls", "node", "cockroachdb-0.cockroachdb-headless"), ("redis-tls", "redis-master", "redis-master"),
+            ("mesh-tls", "mesh", null), ("root-tls", "root", null),
+        ])
+        {
+            using var certificate = X509Certificate2.CreateFromPem(Text($"{secret}/tls.crt"), Text($"{secret}/tls.key"));
+            using var chain = new X509Chain();
+            chain.ChainPolicy = new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+            chain.ChainPolicy.CustomTrustStore.ImportFromPem(Text("root-tls/ca.crt"));
+            Assert.True(chain.Build(certificate), secret);
+            Assert.Equal(($"CN={user}", keys["root-tls/ca.crt"]), (certificate.Subject, keys[$"{secret}/ca.crt"]));
+            Assert.True(host is null || certificate.MatchesHostname(host, allowCommonName: false), secret);
+        }
+
+        string Text(string key) => Encoding.ASCII.GetString(Convert.FromBase64String(keys[key]));
+    }
+
+    private void WriteCopies()
+    {
+        File.WriteAllText(Path.Combine(cluster.Folder, "account-keys"), "copy");
+        File.WriteAllText(Path.Combine(cluster.Folder, "backup-key"), "copy");
     }
 
     private static async Task<Dictionary<string, string>> ReplaceKeysAsync(Release release)

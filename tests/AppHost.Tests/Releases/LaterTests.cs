@@ -18,11 +18,16 @@ public sealed class LaterTests(HelmCluster cluster)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
         await release.InstallAsync();
-        const string Backups = "backups.places={s3://bucket},platform.backups.credentials=bucket";
+        await release.MakeKeysAsync();
+        const string Backups = "backups.places={s3://bucket},platform.backups.credentials=bucket,platform.backups.keysCopied=true";
         File.WriteAllText(Path.Combine(cluster.Folder, "FILE"), "AWS_ACCESS_KEY_ID=key");
         await release.FollowAsync(await release.RefuseAsync(release.Upgrade($"platform.{Backups}")));
 
-        foreach (var change in (string[])[Backups, "accounts.cockroachdb.role=writer", "backups.port=9000", "backups.credentials="])
+        // The last backup goes to the chart's own store.
+        await release.UpgradeAsync($"platform.{Backups}");
+        Assert.Contains("backup-store", release.Backup!.Spec.Template.Spec.Containers[0].Args[^1]);
+
+        foreach (var change in (string[])["accounts.cockroachdb.role=writer", "backups.port=9000", "backups.credentials="])
         {
             Assert.Contains("No backup was made", await release.UpgradeAsync($"platform.{change}"));
             Assert.Null(release.Backup);
@@ -74,12 +79,16 @@ public sealed class LaterTests(HelmCluster cluster)
 
         // This is where 1.2 wanted the parameter.
         await release.SetKeyAsync("steam", "key"u8.ToArray());
+
+        // And this is where 1.3 kept the key of a service that was added later.
+        await release.KubectlAsync("create", "secret", "generic", "shop-api-key", "--from-literal=shop-api-key=earlier");
         var keys = await release.KeysAsync();
         release.Chart = await PublishWithShopAsync(Path.Combine(cluster.Folder, release.Name));
 
         await release.UpgradeAsync();
-        Assert.Superset(new HashSet<string> { "mesh-secrets/steam", "shop-api-key/shop-api-key" }, await SecretsOfGatewayAsync(release));
+        Assert.Superset(new HashSet<string> { "mesh-secrets/steam", "mesh-secrets/shop-api-key" }, await SecretsOfGatewayAsync(release));
         Assert.Superset(keys.ToHashSet(), (await release.KeysAsync()).ToHashSet());
+        Assert.Equal(keys["shop-api-key/shop-api-key"], (await release.KeysAsync())["mesh-secrets/shop-api-key"]);
         Assert.Contains("would erase steam", await release.RefuseAsync(release.Upgrade("platform.secrets.provider=aws")));
 
         await release.KubectlAsync("create", "secret", "generic", "supplied-settings", "--from-literal=steam=key");

@@ -1,5 +1,6 @@
 using k8s;
 using k8s.Models;
+using PlanetarySurvival.AppHost.Tests.Cluster;
 using PlanetarySurvival.AppHost.Tests.Launch;
 using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
@@ -7,7 +8,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.AppHost.Tests.Releases;
 
 /// <summary>A Helm release, and what an operator does with it. Its name is also that of its namespace.</summary>
-internal sealed class Release(HelmCluster cluster, string helm, string name) : IAsyncDisposable
+internal sealed class Release(HelmCluster cluster, string helm, int version, string name) : IAsyncDisposable
 {
     // It would take half of Helm's time. InstallTests validates the objects, and so does the server under Helm 4.
     private const string NoValidation = "--disable-openapi-validation";
@@ -46,7 +47,25 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
     /// <summary>The job that the last command waited for before it applied anything.</summary>
     public V1Job? Backup { get; private set; }
 
+    /// <summary>What Helm 4 needs to write a field that kubectl has written since.</summary>
+    public string[] Force => version == 4 ? ["--force-conflicts"] : [];
+
     public Task<string> InstallAsync(params string[] more) => HelmAsync(Install(more));
+
+    /// <summary>Renders the chart without a cluster, as Argo CD does, and applies that with kubectl.</summary>
+    public async Task<string> ApplyRenderedAsync(int exitCode, params string[] more)
+    {
+        // As one list, because kubectl is slow with many documents.
+        var rendered = await ReadAsync(["template", .. Install(more).Skip(1), "--skip-tests", "--kube-version=1.34.0"]);
+        Assert.DoesNotContain("kind: Secret\n", rendered);
+        var items = $"\n{rendered}".Split("\n---\n").Where(document => document.Split('\n').Any(line => line.Trim() is [not '#', ..]))
+            .Select(document => $"-\n  {document.Replace("\n", "\n  ")}");
+        File.WriteAllLines(Path.Combine(cluster.Folder, $"{name}.yaml"), ["apiVersion: v1", "kind: List", "items:", .. items]);
+        return await RunAsync(exitCode, ["kubectl", "apply", $"--filename={name}.yaml", "--validate=false", "--openapi-patch=false"]);
+    }
+
+    /// <summary>Runs the jobs for keys that have not run yet. Whatever looks at the keys here does that first.</summary>
+    public Task<string> MakeKeysAsync(int exitCode = 0) => cluster.Plane.RunKeyJobsAsync(name, exitCode);
 
     /// <summary>The arguments of an install with the development values, unless other files are named.</summary>
     public string[] Install(params string[] more) =>
@@ -70,6 +89,11 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
     {
         await InstallEarlierAsync(HelmCluster.KeysInRevisions);
         await StopAsync();
+
+        // That release did not tell Helm to keep its certificates.
+        var refusal = await RefuseAsync(Upgrade());
+        Assert.Contains("Helm could delete the secret root-tls", refusal);
+        await FollowAsync(refusal);
     }
 
     public Task StopAsync() =>
@@ -82,6 +106,10 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
     public string[] Files(params string[] values) => [.. values.Select(one => $"--values={Path.Combine(Chart, "values", one)}.yaml")];
 
     public Task<string> HelmAsync(params string[] arguments) => RunAsync(0, [helm, .. arguments]);
+
+    /// <summary>Runs Helm, and returns all of its output, however long.</summary>
+    public Task<string> ReadAsync(params string[] arguments) =>
+        Published.ToolAsync(helm, [.. arguments, $"--kubeconfig={cluster.Plane.AdminAccess}"]);
 
     /// <summary>Runs Helm, which must fail.</summary>
     public Task<string> FailAsync(params string[] arguments) => RunAsync(1, [helm, .. arguments]);
@@ -105,16 +133,31 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
 
     public Task<string> KubectlAsync(params string[] arguments) => RunAsync(0, ["kubectl", $"--namespace={name}", .. arguments]);
 
-    public Task SetKeyAsync(string key, byte[] value, string secret = "mesh-secrets") => Client.CoreV1.PatchNamespacedSecretAsync(
-        new V1Patch(new { data = new Dictionary<string, byte[]> { [key] = value } }, V1Patch.PatchType.MergePatch),
-        secret, secret == "monitoring-secrets" ? Monitoring : name, fieldManager: "kubectl-patch");
+    /// <summary>Runs kubectl, which must fail.</summary>
+    public Task<string> FailKubectlAsync(params string[] arguments) => RunAsync(1, ["kubectl", $"--namespace={name}", .. arguments]);
+
+    public async Task SetKeyAsync(string key, byte[] value, string secret = "mesh-secrets")
+    {
+        await MakeKeysAsync();
+        await Client.CoreV1.PatchNamespacedSecretAsync(
+            new V1Patch(new { data = new Dictionary<string, byte[]> { [key] = value } }, V1Patch.PatchType.MergePatch),
+            secret, secret == "monitoring-secrets" ? Monitoring : name, fieldManager: "kubectl-patch");
+    }
 
     /// <summary>All keys of all secrets, as SECRET/KEY and base64.</summary>
-    public async Task<Dictionary<string, string>> KeysAsync() => (await Client.CoreV1.ListSecretForAllNamespacesAsync()).Items
-        .Where(secret => secret.Namespace() == name || secret.Namespace() == Monitoring)
-        .SelectMany(secret => (secret.Data ?? new Dictionary<string, byte[]>())
-            .Select(one => ($"{secret.Name()}/{one.Key}", Convert.ToBase64String(one.Value ?? []))))
-        .ToDictionary();
+    public async Task<Dictionary<string, string>> KeysAsync()
+    {
+        await MakeKeysAsync();
+        return (await Client.CoreV1.ListSecretForAllNamespacesAsync(labelSelector: "owner!=helm")).Items
+            .Where(secret => secret.Namespace() == name || secret.Namespace() == Monitoring)
+            .SelectMany(secret => (secret.Data ?? new Dictionary<string, byte[]>())
+                .Select(one => ($"{secret.Name()}/{one.Key}", Convert.ToBase64String(one.Value ?? []))))
+            .ToDictionary();
+    }
+
+    /// <summary>Asserts that an earlier release's keys are unchanged, and that only that of the chart's backup store may be new.</summary>
+    public async Task AssertKeptAsync(Dictionary<string, string> keys) =>
+        Assert.Equal(keys, (await KeysAsync()).Where(key => keys.ContainsKey(key.Key) || key.Key != "backup-store/password").ToDictionary());
 
     public async Task<V1PersistentVolumeClaim> ClaimAsync(string claim)
     {
@@ -129,6 +172,7 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
     public Task WaitForGuardAsync() => Wait.UntilAsync(
         async () =>
         {
+            await MakeKeysAsync();
             await using var change = Start(
             [
                 "kubectl", "-n", name, "patch", "secret", "mesh-secrets", "--patch={\"data\":null}", "--field-manager=helm",

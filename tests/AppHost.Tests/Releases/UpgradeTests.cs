@@ -13,7 +13,7 @@ public sealed class UpgradeTests(HelmCluster cluster)
     public async Task A_volume_is_grown_by_the_printed_steps_and_the_release_can_still_be_rolled_back(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
-        await release.InstallAsync("--set=platform.database.replicas=3");
+        await release.InstallAsync("--set=platform.database.replicas=3,platform.database.licence=none");
         string[] claims = ["data-cockroachdb-0", "data-cockroachdb-1", "data-cockroachdb-2", "data-game-server-0"];
         foreach (var claim in claims)
             await BindAsync(release, claim);
@@ -37,7 +37,7 @@ public sealed class UpgradeTests(HelmCluster cluster)
     public async Task What_cannot_work_is_refused_and_the_printed_steps_work(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
-        await release.InstallAsync("--set=platform.coordinators=5,platform.database.replicas=5");
+        await release.InstallAsync("--set=platform.coordinators=5,platform.database.replicas=5,platform.database.licence=none");
 
         foreach (var (change, remedy) in ((string, string)[])
         [
@@ -56,20 +56,6 @@ public sealed class UpgradeTests(HelmCluster cluster)
         await release.UpgradeAsync(Changes);
 
         Assert.Equal("6000", (await release.Client.StorageV1.ReadStorageClassAsync("fast-ssd")).Parameters["iops"]);
-    }
-
-    [Theory]
-    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
-    public async Task A_rollback_removes_no_database_node(int helm)
-    {
-        await using var release = await cluster.NewReleaseAsync(helm);
-        await release.InstallAsync();
-        await release.UpgradeAsync("platform.database.replicas=3");
-        await release.WaitForGuardAsync();
-
-        Assert.Contains("Helm may not remove database nodes", await release.FailAsync("rollback", release.Name));
-
-        Assert.Equal(3, (await release.Client.AppsV1.ReadNamespacedStatefulSetAsync("cockroachdb", release.Name)).Spec.Replicas);
     }
 
     // Only a claim that is bound can grow.

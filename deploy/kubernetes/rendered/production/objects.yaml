@@ -21,6 +21,8 @@ metadata:
   labels: { pod-security.kubernetes.io/enforce: privileged }
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/namespaces.yaml
 apiVersion: v1
@@ -30,6 +32,8 @@ metadata:
   labels: { pod-security.kubernetes.io/enforce: restricted }
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -106,6 +110,11 @@ spec:
   podSelector: { matchLabels: { planetary-survival/role: mesh-coordinator } }
   policyTypes: [Ingress, Egress]
   ingress:
+    - ports:
+        - { port: 8080, protocol: TCP }
+      from:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: ops } }
     - ports:
         - { port: 8080, protocol: TCP }
         - { port: 9090, protocol: TCP }
@@ -297,6 +306,11 @@ spec:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
           podSelector: { matchLabels: { planetary-survival/role: gateway } }
     - ports:
+        - { port: 8080, protocol: TCP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: mesh-coordinator } }
+    - ports:
         - { port: 26257, protocol: TCP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
@@ -316,6 +330,23 @@ spec:
         - { port: 988, protocol: TCP }
       to:
         - ipBlock: { cidr: "169.254.0.0/16" }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: ops-keys
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops-keys }
+spec:
+  podSelector: { matchLabels: { planetary-survival/role: ops-keys } }
+  policyTypes: [Ingress, Egress]
+  ingress: []
+  egress:
+    - ports:
+        - { port: 443, protocol: TCP }
+        - { port: 6443, protocol: TCP }
+        - { port: 8443, protocol: TCP }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -644,6 +675,15 @@ metadata:
   name: ops
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
+automountServiceAccountToken: false
+---
+# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ops-keys
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops-keys }
 automountServiceAccountToken: false
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
@@ -2528,6 +2568,7 @@ metadata:
   name: mesh-coordinator-0-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-0 }
@@ -2540,6 +2581,7 @@ metadata:
   name: mesh-coordinator-1-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-1 }
@@ -2552,6 +2594,7 @@ metadata:
   name: mesh-coordinator-2-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-2 }
@@ -2564,6 +2607,7 @@ metadata:
   name: mesh-coordinator-3-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-3 }
@@ -2576,6 +2620,7 @@ metadata:
   name: mesh-coordinator-4-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-4 }
@@ -3344,6 +3389,7 @@ metadata:
   name: cockroachdb
   namespace: planetary-survival
   labels: { planetary-survival/role: cockroachdb }
+  annotations: { planetary-survival/mend: "" }
 spec:
   serviceName: cockroachdb-headless
   replicas: 5
@@ -3496,6 +3542,8 @@ spec:
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
+  annotations:
+    planetary-survival/mend: ""
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
@@ -3707,6 +3755,8 @@ spec:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
+        annotations:
+          argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
         name: "data"
       spec:
         accessModes:
@@ -3720,6 +3770,8 @@ spec:
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
+  annotations:
+    planetary-survival/mend: ""
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
@@ -3896,6 +3948,8 @@ spec:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
+        annotations:
+          argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
         name: "data"
       spec:
         accessModes:
@@ -3909,7 +3963,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-7c469aca
+  name: cockroachdb-init-dac0a454
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -4224,7 +4278,7 @@ spec:
           serviceAccountName: ops
           enableServiceLinks: false
           securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
-          restartPolicy: Never
+          restartPolicy: OnFailure
           containers:
             - name: licence
               image: docker.io/cockroachdb/cockroach:v25.4.14
@@ -4771,6 +4825,65 @@ spec:
   advanced: { horizontalPodAutoscalerConfig: { behavior: {"scaleDown":{"selectPolicy":"Disabled"},"scaleUp":{"stabilizationWindowSeconds":60}} } }
   triggers:
     - { type: cpu, metricType: Utilization, metadata: { value: "70" } }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/guard.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: planetary-survival-guard }
+spec:
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions: [{ key: kubernetes.io/metadata.name, operator: In, values: ["planetary-survival","monitoring"] }]
+    resourceRules:
+      - { apiGroups: [""], apiVersions: [v1], resources: [secrets], resourceNames: ["backup-store","cockroachdb-tls","internal-authority","mesh-secrets","mesh-tls","monitoring-secrets","redis-tls","root-tls"], operations: [UPDATE] }
+      - { apiGroups: [""], apiVersions: [v1], resources: [configmaps], resourceNames: [mesh-settings], operations: [UPDATE] }
+      - apiGroups: [apps, autoscaling, keda.sh]
+        apiVersions: ["*"]
+        resources: [statefulsets, horizontalpodautoscalers, scaledobjects]
+        resourceNames: [cockroachdb, mesh-coordinator]
+        operations: [UPDATE]
+  variables:
+    - { name: isSecret, expression: "request.kind.kind == 'Secret'" }
+    - { name: before, expression: "dyn(oldObject).?data.orValue({})" }
+    - { name: after, expression: "dyn(object).?data.orValue({})" }
+    - { name: filled, expression: "variables.before.filter(key, variables.before[key] != null && variables.before[key] != '')" }
+    - { name: lost, expression: "variables.filled.filter(key, !(key in variables.after) || variables.after[key] == null || variables.after[key] == '')" }
+    - { name: changed, expression: "variables.filled.filter(key, key in variables.after && variables.after[key] != variables.before[key])" }
+    - { name: was, expression: "dyn(oldObject).?spec.orValue({})" }
+    - { name: is, expression: "dyn(object).?spec.orValue({})" }
+    - { name: status, expression: "dyn(oldObject).?status.orValue({})" }
+    - { name: ready, expression: "variables.status.?readyReplicas.orValue(0)" }
+    - { name: down, expression: "variables.was.?replicas.orValue(0) - variables.ready" }
+    - name: mended
+      expression: "object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(pod, pod.startsWith(request.name))"
+  validations:
+    - expression: >-
+        !variables.isSecret || !request.?options.?fieldManager.orValue('').contains('helm') || size(variables.changed + variables.lost) == 0
+      message: Helm may not replace keys, so this secret is kept as it is. Helm still applies the other objects, and the next upgrade works as usual.
+    - expression: '!variables.isSecret || !variables.lost.exists(key, key in ["ca.crt","tls.crt","tls.key","password","mesh-secret","ticket-secret","account-keys","database-password","cache-password","backup-key","grafana-password"])'
+      messageExpression: "'The mesh needs its keys, so they may not be emptied or removed: ' + variables.lost.join(', ')"
+    - expression: >-
+        oldObject.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue()
+        || !object.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue() || size(variables.changed) == 0
+      messageExpression: "'The secret store has other keys than the mesh uses. Copy these into the store: ' + variables.changed.join(', ')"
+    - expression: "request.name != 'cockroachdb' || variables.is.?replicas.orValue(0) >= variables.was.?replicas.orValue(0)"
+      message: An update may not remove database nodes, so they are kept as they are. Set platform.database.replicas to their number.
+    - expression: >-
+        !variables.lost.exists(key, key.startsWith('Raft__Members__'))
+        && ['maxReplicas', 'maxReplicaCount'].all(max, variables.is[?max].orValue(0) >= variables.was[?max].orValue(0))
+      message: An update may not remove coordinators, since any may be a Raft voter. Set platform.coordinators to their number.
+    - expression: >-
+        variables.ready == 0 || variables.down <= size(variables.mended) || variables.is.template == variables.was.template
+        || variables.down == 1 && variables.status.?updatedReplicas.orValue(0) == 1
+        && variables.status.currentRevision != variables.status.updateRevision
+      messageExpression: >-
+        'A pod of ' + request.name + ' is not ready, and this update would stop another. Wait for it, or name it in platform.mend if the update mends it.'
+---
+# Source: planetary-survival/charts/platform/templates/cluster/guard.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: { name: planetary-survival-guard }
+spec: { policyName: planetary-survival-guard, validationActions: [Deny] }
 ---
 # Source: planetary-survival/charts/platform/templates/tests/smoke.yaml
 apiVersion: v1

@@ -2,6 +2,8 @@
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
+  annotations:
+    planetary-survival/mend: "{{ join `,` .Values.platform.mend }}"
   labels:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "mesh-coordinator"
@@ -178,6 +180,8 @@ spec:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
+        annotations:
+          argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
         name: "data"
       spec:
         accessModes:
