@@ -105,7 +105,7 @@ public sealed class BackupChartTests : IDisposable
         Assert.NotEqual(Hook(first).Name, Hook(update).Name);
 
         var pod = Hook(otherAccess).Spec;
-        Assert.Null(pod.ServiceAccountName);
+        Assert.Contains("pre-upgrade", first.One<V1ServiceAccount>(pod.ServiceAccountName).Metadata.Annotations["helm.sh/hook"]);
         Assert.All(pod.Volumes.Where(volume => volume.EmptyDir is null), one => Assert.True(one.Secret?.Optional ?? one.ConfigMap?.Optional));
         Assert.True(pod.Containers[0].EnvFrom.Single().SecretRef.Optional);
         Assert.True(pod.Containers[0].Env.Single(one => one.ValueFrom is not null).ValueFrom.SecretKeyRef.Optional);

@@ -29,7 +29,9 @@ fluent-bit:
 {{- range $role := include "platform.roles" . | splitList " " }}
 {{- $rules := get (include "platform.rights" $ | fromYaml) $role }}
 {{ include "platform.object" (list $ $role "v1/ServiceAccount") }}
-  {{- with get $.Values.accounts $role }}
+  {{- /* Argo CD runs the hook that backs up before it applies anything else. */}}
+  {{- $isHook := and (eq $role "ops") (not $.Values.found.cluster) }}
+  {{- with merge ($isHook | ternary (dict "helm.sh/hook" "pre-install,pre-upgrade") dict) (get $.Values.accounts $role | default dict) }}
   annotations: {{ toJson . }}
   {{- end }}
 automountServiceAccountToken: {{ or $rules (and (eq $role "game-server") (include "platform.readsNodes" $)) | empty | not }}

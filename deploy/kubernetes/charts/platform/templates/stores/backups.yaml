@@ -53,8 +53,8 @@ spec:
 Argo CD runs the hook before every sync, even the first, when nothing that it needs exists. So it backs up only if an earlier sync has recorded
 the same access in this ConfigMap. kubectl cannot change a job, so each has another name.
 */}}
-{{- $pod := $job.template.spec }}{{ $ops := first $pod.containers }}{{ $accounts := pick .Values.accounts "ops" "cockroachdb" }}
-{{- $access := list $ops.env $ops.envFrom $accounts .Values.backups.port | toJson | sha256sum | trunc 16 }}
+{{- $pod := $job.template.spec }}{{ $ops := first $pod.containers }}
+{{- $access := list $ops.env $ops.envFrom (pick .Values.accounts "ops" "cockroachdb") .Values.backups.port | toJson | sha256sum | trunc 16 }}
 {{ include "platform.object" (list $ "ops" "v1/ConfigMap" "backup-access") }}
 data: { {{ quote $access }}: "" }
 {{- range $ops.env }}{{ with (.valueFrom).secretKeyRef }}{{ $_ := set . "optional" true }}{{ end }}{{ end }}
@@ -62,7 +62,6 @@ data: { {{ quote $access }}: "" }
 {{- $_ := set $ops "args" (append $ops.args (print "--if-file=/access/" $access)) }}
 {{- $_ := set $ops "volumeMounts" (append $ops.volumeMounts (dict "name" "access" "mountPath" "/access")) }}
 {{- $_ := set $pod "volumes" (append $pod.volumes (dict "name" "access" "configMap" (dict "name" "backup-access" "optional" true))) }}
-{{- if not $accounts.ops }}{{ $_ := set (unset $pod "serviceAccountName") "automountServiceAccountToken" false }}{{ end }}
 {{- $_ := set $job "ttlSecondsAfterFinished" 86400 }}
 {{- $name = print $name "-" (list $job .Values.pullSecrets | toJson | sha256sum | trunc 8) }}
 {{- else if .Release.IsUpgrade }}
