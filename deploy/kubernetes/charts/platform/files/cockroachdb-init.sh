@@ -5,7 +5,7 @@ sql() { cockroach sql "$@"; }
 rows() { sql --format=tsv --execute="$1" | tail -n +2; }
 literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
 
-until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
   echo "$said"
   sleep 5
 done
@@ -13,7 +13,7 @@ done
 # First, because a cluster without a licence may be throttled already.
 [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
 [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
-[ -z "${ONLY_LICENCE:-}" ] || exit 0
+[ "$ONLY_LICENCE" != true ] || exit 0
 
 # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
 if [ "$REPLICATION_FACTOR" -gt 1 ]; then

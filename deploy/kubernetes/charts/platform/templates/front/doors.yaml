@@ -1,31 +1,24 @@
-{{- /* Helm may patch only the first of two ports with one number. Two Services are no way out, because they cannot share a node port. */}}
-{{- define "platform.checkQueryPort" }}
-{{- $port := (.Values.front.nodePorts).query }}{{ $live := (lookup "v1" "Service" .Values.namespace "game-server-query").spec }}
-{{- $fixed := regexFindAll (printf `"nodePort":%v,` $port) (toJson $live) -1 }}
-{{- if and $port $live (ne (.Values.front.queryService | default "") "ClusterIP") (lt (len $fixed) 2) }}
-
-Helm cannot change the node port of both TCP and UDP. Delete the Service, then repeat this upgrade:
-  kubectl -n {{ .Values.namespace }} delete service game-server-query
-{{- end }}
-{{- end }}
 {{- /* UDP and TCP apart: not every cloud's load balancer takes both. With Local, the addresses of players stay theirs. */}}
 {{- $nodePorts := .Values.front.nodePorts | default dict }}
-{{ include "platform.object" (list $ "gateway" "v1/Service" "game-server-lb") }}
-  annotations: {{ toJson .Values.front.edgeAnnotations }}
+{{- $edge := dict "name" "edge" "protocol" "UDP" "port" 7777 }}
+{{- $https := dict "name" "https" "port" (.Values.front.httpsPort | default 443) "targetPort" 8443 }}
+{{- range $name, $port := dict "game-server-lb" $edge "gateway-lb" $https }}{{ $nodePort := get $nodePorts $port.name }}
+{{ include "platform.object" (list $ "gateway" "v1/Service" $name) }}
+  annotations: {{ get $.Values.front (print $port.name "Annotations") | default dict | toJson }}
 spec:
-  type: {{ empty $nodePorts.edge | ternary "LoadBalancer" "NodePort" }}
+  type: {{ empty $nodePort | ternary "LoadBalancer" "NodePort" }}
   externalTrafficPolicy: Local
   selector: {{ include "platform.label" "gateway" }}
-  ports: [{ name: edge, protocol: UDP, port: 7777{{ with $nodePorts.edge }}, nodePort: {{ . }}{{ end }} }]
-{{ include "platform.object" (list $ "gateway" "v1/Service" "gateway-lb") }}
-  annotations: {{ toJson .Values.front.httpsAnnotations }}
-spec:
-  type: {{ empty $nodePorts.https | ternary "LoadBalancer" "NodePort" }}
-  externalTrafficPolicy: Local
-  selector: {{ include "platform.label" "gateway" }}
-  ports: [{ name: https, port: {{ .Values.front.httpsPort | default 443 }}, targetPort: 8443{{ with $nodePorts.https }}, nodePort: {{ . }}{{ end }} }]
+  ports: [{{ empty $nodePort | ternary $port (merge (dict "nodePort" $nodePort) $port) | toJson }}]
+{{- end }}
 {{- /* A query's challenge is valid at one server only, so a client must keep reaching the same one. */}}
 {{- $query := .Values.front.queryService | default "NodePort" }}
+{{- /* Helm 3 patches only the first of two ports with one number. Two Services are no way out, because they cannot share a node port. */}}
+{{- $live := and $nodePorts.query (ne $query "ClusterIP") (lookup "v1" "Service" .Values.namespace "game-server-query").spec }}
+{{- if and $live (lt (regexFindAll (printf `"nodePort":%v,` $nodePorts.query) (toJson $live) -1 | len) 2) }}
+{{- fail (print "Nothing was changed.\n\nHelm cannot change the node port of both TCP and UDP. Delete the Service, then repeat this upgrade:\n"
+  "  kubectl -n " .Values.namespace " delete service game-server-query") }}
+{{- end }}
 {{ include "platform.object" (list $ "game-server" "v1/Service" "game-server-query") }}
 spec:
   type: {{ $query }}
@@ -39,7 +32,7 @@ spec:
     - { name: query-{{ lower . }}, protocol: {{ . }}, port: 7778{{ if and $nodePorts.query (ne $query "ClusterIP") }}, nodePort: {{ $nodePorts.query }}{{ end }} }
     {{- end }}
 {{- if dig "ingress" true .Values.front }}
-{{- $annotations := deepCopy (.Values.front.ingressAnnotations | default dict) }}
+{{- $annotations := deepCopy (.Values.front.ingressAnnotations | default dict) }}{{ $known := .Files.Get "files/ingress.yaml" | fromYaml }}
 {{- /* Players of an installation that serves plain HTTP and has no certificate would be locked out. */}}
 {{- if kindIs "invalid" .Values.front.plainHttp }}
 {{- $live := lookup "networking.k8s.io/v1" "Ingress" .Values.namespace "gateway" }}
@@ -48,8 +41,7 @@ spec:
 {{- $_ := set .Values.front "plainHttp" (and (not (empty $live)) (not $isSecure)) }}
 {{- end }}
 {{- if not .Values.front.plainHttp }}
-{{- /* The Ingress API has no field for a redirect. */}}
-{{- $annotations = merge $annotations (.Files.Get "files/https-only.yaml" | fromYaml) }}
+{{- $annotations = merge $annotations $known.httpsOnly }}
 {{- if .Capabilities.APIVersions.Has "traefik.io/v1alpha1/Middleware" }}
 {{- $key := "traefik.ingress.kubernetes.io/router.middlewares" }}
 {{- $_ := set $annotations $key (list (printf "%s-gateway@kubernetescrd" .Values.namespace) (get $annotations $key) | compact | join ",") }}
@@ -59,12 +51,7 @@ spec: { redirectScheme: { scheme: https, permanent: true } }
 {{- end }}
 {{- end }}
 {{- if .Values.front.ingressTls13 }}
-{{- /* The Ingress API has no field for the TLS version. ingress-nginx has no annotation either, so it gets no cipher that TLS 1.2 could use with a certificate. */}}
-{{- $annotations = merge $annotations (dict
-  "alb.ingress.kubernetes.io/ssl-policy" "ELBSecurityPolicy-TLS13-1-3-2021-06"
-  "haproxy-ingress.github.io/ssl-options-host" "ssl-min-ver TLSv1.3"
-  "nginx.ingress.kubernetes.io/ssl-ciphers" "PSK-AES256-GCM-SHA384"
-  "projectcontour.io/tls-minimum-protocol-version" "1.3") }}
+{{- $annotations = merge $annotations $known.tls13 }}
 {{- if .Capabilities.APIVersions.Has "traefik.io/v1alpha1/TLSOption" }}
 {{- $annotations = merge $annotations (dict "traefik.ingress.kubernetes.io/router.tls.options" (printf "%s-gateway@kubernetescrd" .Values.namespace)) }}
 {{ include "platform.object" (list $ "gateway" "traefik.io/v1alpha1/TLSOption") }}

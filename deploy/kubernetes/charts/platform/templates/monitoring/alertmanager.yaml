@@ -15,11 +15,7 @@
 {{ include "platform.object" (list $ "alertmanager" "v1/ConfigMap") }}
 data: {{- $files | nindent 2 }}
 {{ include "platform.service" (list $ "alertmanager" 9093) }}
-{{ include "platform.statefulSet" (list $ "alertmanager" 1) }}
-  template:
-    {{- include "platform.pod" (list $ "alertmanager" $files) | nindent 4 }}
-      containers:
-        {{- include "platform.container" (list $ "alertmanager") | nindent 8 }}
+{{ include "platform.workload" (list $ "alertmanager" 1 $files) }}
           args: [--config.file=/files/alertmanager.yml, --storage.path=/data, --cluster.listen-address=]
           ports: [{ name: http, containerPort: 9093 }]
           readinessProbe: { httpGet: { path: /-/ready, port: http } }

@@ -5,11 +5,7 @@
 data: {{- ($.Files.Glob (printf "files/monitoring/grafana/%s/*" $folder)).AsConfig | nindent 2 }}
 {{- end }}
 {{ include "platform.service" (list $ "grafana" 3000) }}
-{{ include "platform.statefulSet" (list $ "grafana" 1) }}
-  template:
-    {{- include "platform.pod" (list $ "grafana" (.Files.Glob "files/monitoring/grafana/provisioning/*/*").AsConfig) | nindent 4 }}
-      containers:
-        {{- include "platform.container" (list $ "grafana") | nindent 8 }}
+{{ include "platform.workload" (list $ "grafana" 1 (.Files.Glob "files/monitoring/grafana/provisioning/*/*").AsConfig) }}
           env:
             - { name: DASHBOARDS, value: /files/dashboards }
             - { name: PROMETHEUS_URL, value: "http://prometheus:9090/prometheus" }

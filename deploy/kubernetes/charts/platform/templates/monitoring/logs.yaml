@@ -2,16 +2,10 @@
 {{- $settings := tpl (.Files.Get "files/fluent-bit.yaml") . }}
 {{ include "platform.object" (list $ "fluent-bit" "v1/ConfigMap") }}
 data: {{- dict "fluent-bit.yaml" $settings | toYaml | nindent 2 }}
-{{ include "platform.object" (list $ "fluent-bit" "apps/v1/DaemonSet") }}
-spec:
-  selector: { matchLabels: {{ include "platform.label" "fluent-bit" }} }
-  template:
-    {{- include "platform.pod" (list $ "fluent-bit" $settings) | nindent 4 }}
-      tolerations: [{ operator: Exists }]
-      containers:
-        {{- include "platform.container" (list $ "fluent-bit") | nindent 8 }}
+{{ include "platform.workload" (list $ "fluent-bit" "DaemonSet" $settings) }}
           command: [/fluent-bit/bin/fluent-bit, --config=/files/fluent-bit.yaml]
           volumeMounts: [{ name: files, mountPath: /files }, { name: logs, mountPath: /var/log, readOnly: true }, { name: positions, mountPath: /positions }]
+      tolerations: [{ operator: Exists }]
       volumes:
         - { name: files, configMap: { name: fluent-bit } }
         - { name: logs, hostPath: { path: /var/log } }
@@ -20,11 +14,7 @@ spec:
 {{- if .Values.monitoring.elasticsearch }}
 {{- /* Neither has users: the network policies let in Fluent Bit and Kibana, and to Kibana nobody but `kubectl port-forward`. */}}
 {{ include "platform.service" (list $ "elasticsearch" 9200) }}
-{{ include "platform.statefulSet" (list $ "elasticsearch" 1) }}
-  template:
-    {{- include "platform.pod" (list $ "elasticsearch") | nindent 4 }}
-      containers:
-        {{- include "platform.container" (list $ "elasticsearch") | nindent 8 }}
+{{ include "platform.workload" (list $ "elasticsearch" 1) }}
           env:
             - { name: discovery.type, value: single-node }
             - { name: LOG_DAYS, value: "{{ .Values.monitoring.logDays | default 14 }}" }
@@ -38,13 +28,7 @@ spec:
           readinessProbe: { httpGet: { path: /_cluster/health, port: http } }
           volumeMounts: [{ name: data, mountPath: /usr/share/elasticsearch/data }]
 {{ include "platform.service" (list $ "kibana" 5601) }}
-{{ include "platform.object" (list $ "kibana" "apps/v1/Deployment") }}
-spec:
-  selector: { matchLabels: {{ include "platform.label" "kibana" }} }
-  template:
-    {{- include "platform.pod" (list $ "kibana") | nindent 4 }}
-      containers:
-        {{- include "platform.container" (list $ "kibana") | nindent 8 }}
+{{ include "platform.workload" (list $ "kibana" "Deployment") }}
           env: [{ name: ELASTICSEARCH_HOSTS, value: "http://elasticsearch:9200" }]
           ports: [{ name: http, containerPort: 5601 }]
           readinessProbe: { httpGet: { path: /api/status, port: http } }

@@ -8,11 +8,7 @@ data:
   {{- dict "prometheus.yml" $settings | toYaml | nindent 2 }}
   {{- $rules | nindent 2 }}
 {{ include "platform.service" (list $ "prometheus" 9090) }}
-{{ include "platform.statefulSet" (list $ "prometheus" 1) }}
-  template:
-    {{- include "platform.pod" (list $ "prometheus" $settings $rules) | nindent 4 }}
-      containers:
-        {{- include "platform.container" (list $ "prometheus") | nindent 8 }}
+{{ include "platform.workload" (list $ "prometheus" 1 $settings $rules) }}
           args:
             - --config.file=/files/prometheus.yml
             - --storage.tsdb.path=/data

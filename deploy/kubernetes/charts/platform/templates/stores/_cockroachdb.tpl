@@ -37,13 +37,6 @@ Without a licence, a CockroachDB of several nodes throttles saves and logins aft
 {{- end }}
 {{- end }}
 
-{{/* Only a cluster can tell an install from an upgrade. Without one, the init script refuses to create a world instead. */}}
-{{- define "platform.checkLicence" }}
-{{- if and .Values.found.cluster .Release.IsInstall (not (lookup "v1" "PersistentVolumeClaim" .Values.namespace "data-cockroachdb-0")) }}
-{{- with include "platform.licenceChoices" . }}{{ print "\n\n" . }}{{ end }}
-{{- end }}
-{{- end }}
-
 {{/*
 A container that runs the init script: (list $ NAME CREATE-WORLD). Its pod needs the volumes below, and "tmp".
 The nodes do not know their zones. Five nodes lie 2/2/1 in three zones, so only five replicas keep a quorum when a zone is lost.
@@ -58,9 +51,7 @@ The nodes do not know their zones. Five nodes lie 2/2/1 in three zones, so only 
     - { name: INITIALISE, value: "{{ $database.initialise }}" }
     - { name: CREATE_WORLD, value: "{{ last . }}" }
     - { name: REPLICATION_FACTOR, value: "{{ if include "platform.cockroachAlone" $chart }}1{{ else if ge (int $database.replicas) 5 }}5{{ else }}3{{ end }}" }
-    {{- if eq (index . 1) "licence" }}
-    - { name: ONLY_LICENCE, value: "true" }
-    {{- end }}
+    - { name: ONLY_LICENCE, value: "{{ eq (index . 1) "licence" }}" }
     {{- with and (last .) (not $chart.Values.found.cluster) (include "platform.licenceChoices" $chart) }}
     - { name: LICENCE_CHOICES, value: {{ quote . }} }
     {{- end }}

@@ -1,11 +1,7 @@
 {{- if include "platform.storesBackups" . }}
 {{- /* SeaweedFS, as an S3 store. Only that port is open to other pods. Kubernetes makes the claim, so no uninstall or prune deletes it. */}}
 {{ include "platform.service" (list $ "backup-store" 8333) }}
-{{ include "platform.statefulSet" (list $ "backup-store" 1) }}
-  template:
-    {{- include "platform.pod" (list $ "backup-store") | nindent 4 }}
-      containers:
-        {{- include "platform.container" (list $ "backup-store") | nindent 8 }}
+{{ include "platform.workload" (list $ "backup-store" 1) }}
           command: {{- list "sh" "-c" (.Files.Get "files/backup-store.sh") | toYaml | nindent 12 }}
           env:
             - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }

@@ -1,15 +1,14 @@
 {{- if .Values.database.replicas }}
+{{- /* Only a cluster can tell an install from an upgrade. Without one, the init script refuses to create a world instead. */}}
+{{- if and .Values.found.cluster .Release.IsInstall (not (lookup "v1" "PersistentVolumeClaim" .Values.namespace "data-cockroachdb-0")) }}
+{{- with include "platform.licenceChoices" . }}{{ fail (print "Nothing was changed.\n\n" .) }}{{ end }}
+{{- end }}
 {{- $domain := printf "cockroachdb-headless.%s.svc.%s" .Values.namespace .Values.database.clusterDomain }}
 {{ include "platform.object" (list $ "cockroachdb" "v1/Service" "cockroachdb-public") }}
 spec:
   selector: {{ include "platform.label" "cockroachdb" }}
   ports: [{ name: sql, port: 26257 }, { name: http, port: 8080 }]
-{{ include "platform.statefulSet" (list $ "cockroachdb" .Values.database.replicas) }}
-  template:
-    {{- include "platform.pod" (list $ "cockroachdb") | nindent 4 }}
-      terminationGracePeriodSeconds: 300
-      containers:
-        {{- include "platform.container" (list $ "cockroachdb") | nindent 8 }}
+{{ include "platform.workload" (list $ "cockroachdb" .Values.database.replicas) }}
           command:
             - /cockroach/cockroach
             {{- /* Only start-single-node is exempt from the licence's throttling. Both commands open each other's stores. */}}
@@ -39,6 +38,7 @@ spec:
           livenessProbe: { httpGet: { scheme: HTTPS, path: /health, port: http }, initialDelaySeconds: 30, periodSeconds: 30, timeoutSeconds: 5 }
           readinessProbe: { httpGet: { scheme: HTTPS, path: "/health?ready=1", port: http }, periodSeconds: 2, failureThreshold: 2, timeoutSeconds: 2 }
           volumeMounts: [{ name: data, mountPath: /data }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
+      terminationGracePeriodSeconds: 300
       volumes:
         - { name: tmp, emptyDir: {} }
         {{- include "platform.cockroachTrust" (list "trust" "cockroachdb-tls" "node") | nindent 8 }}

@@ -14,12 +14,7 @@ spec:
   selector: {{ include "platform.label" "redis" }}
   ports: [{ name: redis, port: 6379, targetPort: 6380 }]
 {{- include "platform.addresses" (list $ "redis" 3 "[{ name: redis, port: 6379 }, { name: sentinel, port: 26379 }]") }}
-{{ include "platform.statefulSet" (list $ "redis" 3) }}
-  minReadySeconds: 20
-  template:
-    {{- include "platform.pod" (list $ "redis" $files) | nindent 4 }}
-      containers:
-        {{- include "platform.container" (list $ "redis") | nindent 8 }}
+{{ include "platform.workload" (list $ "redis" 3 $files) }}
           command: [sh, /files/redis.sh, server]
           readinessProbe: { exec: { command: [redis-cli, -e, --tls, --cacert, /trust/ca.crt, ping] }, timeoutSeconds: 5 }
           {{- include "platform.redisContainer" 6379 | nindent 10 }}
@@ -35,4 +30,5 @@ spec:
         - { name: files, configMap: { name: redis } }
         - { name: trust, secret: { secretName: redis-tls } }
         - { name: tmp, emptyDir: {} }
+  minReadySeconds: 20
 {{- end }}

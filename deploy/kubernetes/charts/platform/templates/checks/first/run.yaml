@@ -11,6 +11,4 @@ other templates expect. They read what it has found in the cluster from .Values.
 {{- fail (print "Nothing was changed." .) }}
 {{- end }}
 {{- end }}
-{{- with print (include "platform.checkKeyCopies" .) (include "platform.checkLicence" .) (include "platform.checkQueryPort" .) }}
-{{- fail (print "Nothing was changed." .) }}
-{{- end }}
+{{- with include "platform.checkKeyCopies" . }}{{ fail (print "Nothing was changed." .) }}{{ end }}
