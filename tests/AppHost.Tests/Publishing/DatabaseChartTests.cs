@@ -83,7 +83,8 @@ public sealed partial class DatabaseChartTests : IDisposable
             select cluster.Pod(job).Spec.Containers[0].Args.Skip(1).Take(2),
             words => Assert.Equal(["--if-active", "--gateway=http://gateway-service:8080"], words));
         Assert.True(chart.Permit("backup-daily", "gateway", 8080));
-        Assert.DoesNotContain(chart.Pods, one => one.Name.StartsWith("backup-before", StringComparison.Ordinal));
+        Assert.Contains(
+            "--if-active", chart.Pods.Single(one => one.Name.StartsWith("backup-before", StringComparison.Ordinal)).Spec.Containers[0].Args);
         Assert.True(chart.One<V1CronJob>("restore").Spec.Suspend);
         Assert.Equal(["init", "ops", "owner"], pod.InitContainers.Concat(pod.Containers).Select(container => container.Name));
         Assert.Contains(pod.InitContainers[0].Env, variable => variable is { Name: "INITIALISE", Value: "false" });

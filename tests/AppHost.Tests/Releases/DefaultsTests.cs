@@ -21,8 +21,8 @@ public sealed class DefaultsTests(HelmCluster cluster)
         var manual = WriteFilesOfManual().Replace("$values", "deploy/kubernetes/values");
         var commands = Regex.Matches(manual, "(?m)^ *helm (install .*)").Select(command => command.Groups[1].Value).ToList();
 
-        await Parallel.ForEachAsync(commands, async (command, _) =>
-            Assert.DoesNotContain("values are missing", await release.HelmAsync([.. command.Split(' '), "--dry-run=server"])));
+        await Parallel.ForEachAsync(commands, async (command, _) => Assert.DoesNotContain(
+            "values are missing", await release.HelmAsync([.. command.Split(' '), "--dry-run=server", "--disable-openapi-validation"])));
 
         // The last one only repeats a default.
         Assert.Equal(

@@ -672,15 +672,6 @@ automountServiceAccountToken: false
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: ops
-  namespace: planetary-survival
-  labels: { planetary-survival/role: ops }
-automountServiceAccountToken: false
----
-# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
-apiVersion: v1
-kind: ServiceAccount
-metadata:
   name: ops-keys
   namespace: planetary-survival
   labels: { planetary-survival/role: ops-keys }
@@ -2529,7 +2520,7 @@ spec:
   type: LoadBalancer
   externalTrafficPolicy: Local
   selector: { planetary-survival/role: gateway }
-  ports: [{ name: edge, protocol: UDP, port: 7777 }]
+  ports: [{"name":"edge","port":7777,"protocol":"UDP"}]
 ---
 # Source: planetary-survival/charts/platform/templates/front/doors.yaml
 apiVersion: v1
@@ -2543,7 +2534,7 @@ spec:
   type: LoadBalancer
   externalTrafficPolicy: Local
   selector: { planetary-survival/role: gateway }
-  ports: [{ name: https, port: 443, targetPort: 8443 }]
+  ports: [{"name":"https","port":443,"targetPort":8443}]
 ---
 # Source: planetary-survival/charts/platform/templates/front/doors.yaml
 apiVersion: v1
@@ -2922,9 +2913,6 @@ spec:
       serviceAccountName: node-exporter
       enableServiceLinks: false
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
-      hostNetwork: true
-      hostPID: true
-      tolerations: [{ operator: Exists }]
       containers:
         - name: node-exporter
           image: docker.io/prom/node-exporter:v1.12.1
@@ -2940,6 +2928,9 @@ spec:
           env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }]
           ports: [{ name: http, containerPort: 29100 }]
           volumeMounts: [{ name: host, mountPath: /host, readOnly: true, mountPropagation: HostToContainer }]
+      hostNetwork: true
+      hostPID: true
+      tolerations: [{ operator: Exists }]
       volumes: [{ name: host, hostPath: { path: / } }]
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/logs.yaml
@@ -2959,7 +2950,6 @@ spec:
       serviceAccountName: fluent-bit
       enableServiceLinks: false
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
-      tolerations: [{ operator: Exists }]
       containers:
         - name: fluent-bit
           image: docker.io/fluent/fluent-bit:5.1.1
@@ -2975,6 +2965,7 @@ spec:
             runAsUser: 0
           command: [/fluent-bit/bin/fluent-bit, --config=/files/fluent-bit.yaml]
           volumeMounts: [{ name: files, mountPath: /files }, { name: logs, mountPath: /var/log, readOnly: true }, { name: positions, mountPath: /positions }]
+      tolerations: [{ operator: Exists }]
       volumes:
         - { name: files, configMap: { name: fluent-bit } }
         - { name: logs, hostPath: { path: /var/log } }
@@ -3412,7 +3403,6 @@ spec:
       topologySpreadConstraints:
         - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { planetary-survival/role: cockroachdb } } }
         - { topologyKey: kubernetes.io/hostname, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { planetary-survival/role: cockroachdb } } }
-      terminationGracePeriodSeconds: 300
       containers:
         - name: cockroachdb
           image: docker.io/cockroachdb/cockroach:v25.4.14
@@ -3442,6 +3432,7 @@ spec:
           livenessProbe: { httpGet: { scheme: HTTPS, path: /health, port: http }, initialDelaySeconds: 30, periodSeconds: 30, timeoutSeconds: 5 }
           readinessProbe: { httpGet: { scheme: HTTPS, path: "/health?ready=1", port: http }, periodSeconds: 2, failureThreshold: 2, timeoutSeconds: 2 }
           volumeMounts: [{ name: data, mountPath: /data }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
+      terminationGracePeriodSeconds: 300
       volumes:
         - { name: tmp, emptyDir: {} }
         - name: trust
@@ -3468,7 +3459,6 @@ spec:
         storageClassName: fast-ssd
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 20Gi } }
-  minReadySeconds: 20
   template:
     metadata:
       labels: { planetary-survival/role: redis }
@@ -3537,6 +3527,7 @@ spec:
         - { name: files, configMap: { name: redis } }
         - { name: trust, secret: { secretName: redis-tls } }
         - { name: tmp, emptyDir: {} }
+  minReadySeconds: 20
 ---
 # Source: planetary-survival/templates/game-server/statefulset.yaml
 apiVersion: "apps/v1"
@@ -3963,7 +3954,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-dac0a454
+  name: cockroachdb-init-cf59c6c8
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3999,7 +3990,7 @@ spec:
               rows() { sql --format=tsv --execute="$1" | tail -n +2; }
               literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
             
-              until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+              until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                 echo "$said"
                 sleep 5
               done
@@ -4007,7 +3998,7 @@ spec:
               # First, because a cluster without a licence may be throttled already.
               [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
               [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
-              [ -z "${ONLY_LICENCE:-}" ] || exit 0
+              [ "$ONLY_LICENCE" != true ] || exit 0
             
               # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
               if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4044,6 +4035,7 @@ spec:
             - { name: INITIALISE, value: "true" }
             - { name: CREATE_WORLD, value: "true" }
             - { name: REPLICATION_FACTOR, value: "5" }
+            - { name: ONLY_LICENCE, value: "false" }
             - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
             - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
           volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
@@ -4302,7 +4294,7 @@ spec:
                   rows() { sql --format=tsv --execute="$1" | tail -n +2; }
                   literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
                 
-                  until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                  until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                     echo "$said"
                     sleep 5
                   done
@@ -4310,7 +4302,7 @@ spec:
                   # First, because a cluster without a licence may be throttled already.
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
-                  [ -z "${ONLY_LICENCE:-}" ] || exit 0
+                  [ "$ONLY_LICENCE" != true ] || exit 0
                 
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4407,7 +4399,7 @@ spec:
                   rows() { sql --format=tsv --execute="$1" | tail -n +2; }
                   literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
                 
-                  until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                  until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                     echo "$said"
                     sleep 5
                   done
@@ -4415,7 +4407,7 @@ spec:
                   # First, because a cluster without a licence may be throttled already.
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
-                  [ -z "${ONLY_LICENCE:-}" ] || exit 0
+                  [ "$ONLY_LICENCE" != true ] || exit 0
                 
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4452,6 +4444,7 @@ spec:
                 - { name: INITIALISE, value: "true" }
                 - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "5" }
+                - { name: ONLY_LICENCE, value: "false" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
               volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
@@ -4496,7 +4489,7 @@ spec:
                   rows() { sql --format=tsv --execute="$1" | tail -n +2; }
                   literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
                 
-                  until [[ $INITIALISE != true || -n ${ONLY_LICENCE:-} ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                  until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                     echo "$said"
                     sleep 5
                   done
@@ -4504,7 +4497,7 @@ spec:
                   # First, because a cluster without a licence may be throttled already.
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
-                  [ -z "${ONLY_LICENCE:-}" ] || exit 0
+                  [ "$ONLY_LICENCE" != true ] || exit 0
                 
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4541,6 +4534,7 @@ spec:
                 - { name: INITIALISE, value: "true" }
                 - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "5" }
+                - { name: ONLY_LICENCE, value: "false" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
               volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
@@ -4885,6 +4879,16 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: { name: planetary-survival-guard }
 spec: { policyName: planetary-survival-guard, validationActions: [Deny] }
 ---
+# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ops
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+  annotations: {"helm.sh/hook":"pre-install,pre-upgrade"}
+automountServiceAccountToken: false
+---
 # Source: planetary-survival/charts/platform/templates/tests/smoke.yaml
 apiVersion: v1
 kind: Pod
@@ -4924,7 +4928,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: backup-before-deployment-1731a752
+  name: backup-before-deployment-701c263d
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
   annotations: { helm.sh/hook: pre-upgrade, helm.sh/hook-weight: "5" }
@@ -4936,7 +4940,6 @@ spec:
       labels:
         planetary-survival/role: ops
     spec:
-      automountServiceAccountToken: false
       containers:
       - args:
         - backup
@@ -4984,6 +4987,7 @@ spec:
         runAsUser: 1000
         seccompProfile:
           type: RuntimeDefault
+      serviceAccountName: ops
       volumes:
       - name: key
         secret:

@@ -3,7 +3,10 @@
 {{- /* Helm renders the notes last, so an operator has solved every other problem before stopping the mesh. */}}
 {{- include "platform.checkRelease" . }}
 {{- $platform := .Subcharts.platform }}{{ $values := $platform.Values }}{{ $problems := include "platform.problems" . }}
-{{- if and $problems .Release.IsInstall (not $values.allowPlaceholders) }}{{ fail $problems }}{{ end }}
+{{- /* Only a cluster can tell a new database from one that runs. Without one, the init script refuses to create a world instead. */}}
+{{- $isNew := and $values.found.cluster (not (lookup "v1" "PersistentVolumeClaim" $values.namespace "data-cockroachdb-0")) }}
+{{- $refusals := list (and (not $values.allowPlaceholders) $problems) (and $isNew (include "platform.licenceChoices" $platform)) }}
+{{- with and .Release.IsInstall (compact $refusals) }}{{ fail (join "\n\n" .) }}{{ end }}
 {{- $edge := $values.front.edgeHost | default (print "play." $values.domain) }}
 {{- $hasDomain := and $values.domain (not (include "platform.placeholders" (list "" $values.domain))) }}
 {{- $hasIngress := dig "ingress" true $values.front }}

@@ -44,11 +44,10 @@ spec:
     spec: {{- include "platform.opsJob" (prepend (slice . 2) $) | nindent 6 }}
 {{- end }}
 {{- /* The hook writes to the first place only, because Helm's timeout runs meanwhile. */}}
-{{- $job := include "platform.opsJob" (list $ "backup --keep-days=7 --to" $first "deployments") | fromYaml }}
+{{- $command := list "backup" (and .Values.standby $active) "--keep-days=7 --to" | compact | join " " }}
+{{- $job := include "platform.opsJob" (list $ $command $first "deployments") | fromYaml }}
 {{- $name := "backup-before-deployment" }}
-{{- if .Values.standby }}
-{{- $job = "" }}
-{{- else if not .Values.found.cluster }}
+{{- if not .Values.found.cluster }}
 {{- /*
 Argo CD runs the hook before every sync, even the first, when nothing that it needs exists. So it backs up only if an earlier sync has recorded
 the same access in this ConfigMap. kubectl cannot change a job, so each has another name.

@@ -1,8 +1,4 @@
 {{- if .Values.database.replicas }}
-{{- /* Only a cluster can tell an install from an upgrade. Without one, the init script refuses to create a world instead. */}}
-{{- if and .Values.found.cluster .Release.IsInstall (not (lookup "v1" "PersistentVolumeClaim" .Values.namespace "data-cockroachdb-0")) }}
-{{- with include "platform.licenceChoices" . }}{{ fail (print "Nothing was changed.\n\n" .) }}{{ end }}
-{{- end }}
 {{- $domain := printf "cockroachdb-headless.%s.svc.%s" .Values.namespace .Values.database.clusterDomain }}
 {{ include "platform.object" (list $ "cockroachdb" "v1/Service" "cockroachdb-public") }}
 spec:
