@@ -38,7 +38,8 @@ internal sealed class InternalCertificates(ClusterSecrets secrets, string space)
         var keys = IsComplete(stored) ? stored.Data.ToDictionary() : NewAuthority();
         if (!IsComplete(stored))
             await secrets.AddAsync(stored, keys, cancellation);
-        using var authority = X509Certificate2.CreateFromPem(Encoding.ASCII.GetString(keys[Certificate]), Encoding.ASCII.GetString(keys[Key]));
+        using var authority = X509Certificate2.CreateFromPem(
+            Encoding.ASCII.GetString(keys[Certificate]), Encoding.ASCII.GetString(keys[Key]));
         foreach (var (one, secret) in found.Where(one => !IsComplete(one.Secret)))
             await secrets.AddAsync(secret, Issue(one, authority), cancellation);
     }

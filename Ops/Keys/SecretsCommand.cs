@@ -24,7 +24,7 @@ internal static partial class SecretsCommand
         {
             Description = "SECRET=USER,HOST,HOST: an internal certificate. One without hosts is for clients. Can be repeated.",
             CustomParser = result => Parse(result, CertificateForm(), "SECRET=USER,HOST,HOST", match =>
-                new WantedCertificate(match.Groups[1].Value, match.Groups[2].Value, [.. match.Groups[3].Captures.Select(one => one.Value)])),
+                new WantedCertificate(match.Groups[1].Value, match.Groups[2].Value, match.Groups[3].Value.Split(',')[1..])),
         };
         var command = new Command("secrets", "Adds missing keys and certificates to a cluster's secrets. The chart runs it as a job.")
         {
@@ -74,6 +74,6 @@ internal static partial class SecretsCommand
     [GeneratedRegex(@"^([a-z0-9-]+)/([a-z0-9.-]+)=([\w.-]+(?:,[\w.-]+)*)$")]
     private static partial Regex KeysForm();
 
-    [GeneratedRegex(@"^([a-z0-9.-]+)=([\w-]+)(?:,([\w*.-]+))*$")]
+    [GeneratedRegex(@"^([a-z0-9.-]+)=([\w-]+)((?:,[\w*.-]+)*)$")]
     private static partial Regex CertificateForm();
 }

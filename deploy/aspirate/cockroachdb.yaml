@@ -1,5 +1,5 @@
-# The image creates COCKROACH_DATABASE only in an empty folder, and a cloud's disk has lost+found. So the startup probe creates it.
-# A subPath would hide the data of an existing installation.
+# CockroachDB checks passwords only with TLS, so each container makes certificates of its own, which no client verifies.
+# The startup probe creates the database and sets the password. A subPath would hide the data of an existing installation.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -9,9 +9,27 @@ spec:
     spec:
       containers:
         - name: cockroachdb
+          command:
+            - sh
+            - -ec
+            - |
+              cockroach cert create-ca
+              cockroach cert create-node localhost 127.0.0.1 cockroachdb
+              cockroach cert create-client root
+              exec cockroach "$@"
+            - sh
+          args: [start-single-node, --store=/cockroach/cockroach-data]
           envFrom: null
+          env:
+            - { name: COCKROACH_CERTS_DIR, value: /tmp/certs }
+            - { name: COCKROACH_CA_KEY, value: /tmp/ca.key }
+            - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
           startupProbe:
-            exec: { command: [/cockroach/cockroach, sql, --insecure, --execute=CREATE DATABASE IF NOT EXISTS world] }
+            exec:
+              command:
+                - sh
+                - -ec
+                - printf '%s\n' "ALTER USER root WITH PASSWORD '$PASSWORD';" "CREATE DATABASE IF NOT EXISTS world;" | cockroach sql
             periodSeconds: 5
             timeoutSeconds: 30
             failureThreshold: 120

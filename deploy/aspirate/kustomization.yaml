@@ -43,7 +43,8 @@ patches:
       apiVersion: v1
       kind: ConfigMap
       metadata: { name: any }
-      data: { Mesh__Secret: null, Tickets__Secret: null, Accounts__Keys: null }
+      data:
+        { Mesh__Secret: null, Tickets__Secret: null, Accounts__Keys: null, ConnectionStrings__world: null, ConnectionStrings__cache: null }
   - path: cockroachdb.yaml
   - path: gateway.yaml
   - path: game-server.yaml
@@ -63,6 +64,24 @@ patches:
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value: { name: Mesh__Secret, valueFrom: { secretKeyRef: { name: mesh-secrets, key: mesh-secret } } }
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: { name: DATABASE_PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: ConnectionStrings__world
+          value: Host=cockroachdb;Port=26257;Database=world;Username=root;SSL Mode=Require;Password=$(DATABASE_PASSWORD)
+  - target:
+      kind: Deployment
+      name: (game-server|gateway)
+    patch: |
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: { name: CACHE_PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: cache-password } } }
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: { name: ConnectionStrings__cache, value: "redis:6379,password=$(CACHE_PASSWORD)" }
   - target:
       kind: StatefulSet
       name: cockroachdb
@@ -77,3 +96,8 @@ patches:
       - op: replace
         path: /spec/volumeClaimTemplates/0/spec/resources/requests/storage
         value: 20Gi
+      - op: add
+        path: /spec/template/spec/containers/0/env
+        value: [{ name: REDISCLI_AUTH, valueFrom: { secretKeyRef: { name: mesh-secrets, key: cache-password } } }]
+      - { op: add, path: /spec/template/spec/containers/0/args/-, value: --requirepass }
+      - { op: add, path: /spec/template/spec/containers/0/args/-, value: $(REDISCLI_AUTH) }

@@ -14,8 +14,8 @@
             containers:
               - name: cockroachdb
                 image: 10.250.0.1:5000/base:latest
-                command: [sh, -c, 'ln -s /programs/bin/cockroach /cockroach/ && exec /cockroach/cockroach "$@"', sh]
                 env:
+                  - { name: PATH, value: "/programs/bin:/usr/bin:/bin" }
                   - { name: COCKROACH_SKIP_ENABLING_DIAGNOSTIC_REPORTING, value: "true" }
                   - { name: COCKROACH_SKIP_UPDATE_CHECK, value: "true" }
                 volumeMounts: [{ name: programs, mountPath: /programs }]

@@ -1,7 +1,11 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
+using Npgsql;
+using PlanetarySurvival.AppHost.Tests.Cluster;
 using PlanetarySurvival.Testing;
+using StackExchange.Redis;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
@@ -78,6 +82,67 @@ public sealed class AspirateTests : IDisposable
         V1DeploymentSpec Deployment(string name) => objects.OfType<V1Deployment>().Single(one => one.Name() == name).Spec;
     }
 
+    /// <summary>The script runs against an API server, and the two servers as processes, with what their pods would get.</summary>
+    [Fact]
+    public async Task The_database_and_Redis_demand_passwords_that_a_second_apply_keeps()
+    {
+        RedisServer.Require();
+        SystemPart.Require(SystemPart.Find("cockroach") is not null, "CockroachDB");
+        var objects = await ApplyAsync();
+        var keys = await RunScriptTwiceAsync();
+        var (sqlPort, redisPort) = (FreePorts.Next(), FreePorts.Next());
+        var (database, redis) = (Server("cockroachdb"), Server("redis"));
+        var gateway = Variables(objects.OfType<V1Deployment>().Single(one => one.Name() == "gateway").Spec.Template.Spec.Containers[0]);
+        var world = gateway["ConnectionStrings__world"] + $";Host=127.0.0.1;Port={sqlPort}";
+        var variables = Variables(database).ToDictionary(one => one.Key, one => one.Value.Replace("/tmp", _folder));
+        variables["COCKROACH_HOST"] = $"127.0.0.1:{sqlPort}";
+        variables["COCKROACH_SKIP_ENABLING_DIAGNOSTIC_REPORTING"] = variables["COCKROACH_SKIP_UPDATE_CHECK"] = "true";
+
+        await using var sqlProcess = ChildProcess.Start(
+            _folder,
+            [
+                .. database.Command, .. database.Args.Select(word => word.Replace("/cockroach", _folder)),
+                $"--listen-addr=127.0.0.1:{sqlPort}", "--http-addr=127.0.0.1:0",
+            ],
+            variables);
+        var words = redis.Args.Select(word => Expand(word, Variables(redis)));
+        await using var redisProcess = ChildProcess.Start(
+            _folder, ["redis-server", .. words, "--bind", "127.0.0.1", "--port", $"{redisPort}"]);
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await using var probe = ChildProcess.Start(_folder, database.StartupProbe.Exec.Command, variables);
+                await probe.WaitForExitAsync(TimeSpan.FromMinutes(1));
+                Assert.False(sqlProcess.HasExited, sqlProcess.Output);
+                return probe.ExitCode == 0;
+            },
+            "the database has started", TimeSpan.FromMinutes(2));
+
+        await using var connection = new NpgsqlConnection(world);
+        await connection.OpenAsync();
+        await using var stranger = new NpgsqlConnection($"{world};Password=other");
+        Assert.Contains("password authentication failed", (await Assert.ThrowsAsync<PostgresException>(stranger.OpenAsync)).Message);
+        await using var cache = await ConnectionMultiplexer.ConnectAsync(
+            gateway["ConnectionStrings__cache"].Replace("redis:6379", $"127.0.0.1:{redisPort}"));
+        await cache.GetDatabase().PingAsync();
+        Assert.Contains("NOAUTH", await Published.ToolAsync("redis-cli", "-p", $"{redisPort}", "ping"));
+        await sqlProcess.KillAsync();
+
+        V1Container Server(string name) =>
+            objects.OfType<V1StatefulSet>().Single(one => one.Name() == name).Spec.Template.Spec.Containers[0];
+
+        Dictionary<string, string> Variables(V1Container container)
+        {
+            var set = new Dictionary<string, string>();
+            foreach (var one in container.Env)
+                set[one.Name] = one.ValueFrom?.SecretKeyRef is { } secret ? keys[secret.Key] : Expand(one.Value ?? "", set);
+            return set;
+        }
+
+        static string Expand(string text, Dictionary<string, string> set) =>
+            set.Aggregate(text, (expanded, one) => expanded.Replace($"$({one.Key})", one.Value));
+    }
+
     /// <summary>If this fails, generate it again as <c>tests/Fixtures/README.md</c> says.</summary>
     [Fact]
     public async Task The_recorded_output_has_the_resources_and_ports_of_the_manifest() => Assert.Equal(
@@ -95,6 +160,42 @@ public sealed class AspirateTests : IDisposable
         Copy(Recorded, Path.Combine(_folder, "PlanetarySurvival.AppHost", "aspirate-output"));
         return new ClusterObjects(await Published.ToolAsync(
             "kubectl", "kustomize", "--load-restrictor", "LoadRestrictionsNone", Path.Combine(_folder, "deploy", "aspirate"))).All;
+    }
+
+    /// <summary>Begins with the secret of release 1.3, which has no passwords. Returns its keys.</summary>
+    private async Task<Dictionary<string, string>> RunScriptTwiceAsync()
+    {
+        await using var plane = new ControlPlane();
+        await plane.StartAsync();
+        await plane.RunAsync(
+            "kubectl", "create", "secret", "generic", "mesh-secrets", "--from-literal=mesh-secret=old", "--from-literal=ticket-secret=old",
+            "--from-literal=account-keys=old");
+
+        // No pod becomes ready here, and validation would take most of the time.
+        var kubectl = Path.Combine(_folder, "kubectl");
+        File.WriteAllText(kubectl, $"""
+            #!/bin/sh
+            case $2 in rollout) exit ;; apply) set -- "$@" --validate=false --openapi-patch=false ;; esac
+            exec {SystemPart.Find("kubectl")} "$@"
+            """);
+        await ChildProcess.RunAsync(_folder, ["chmod", "+x", kubectl]);
+
+        var (keys, claims) = await RunAsync();
+        var again = await RunAsync();
+        Assert.Equal(keys, again.Keys);
+        Assert.Superset(claims, again.Claims);
+        Assert.Equal(("old", 48, 48), (keys["account-keys"], keys["database-password"].Length, keys["cache-password"].Length));
+        return keys;
+
+        async Task<(Dictionary<string, string> Keys, HashSet<string> Claims)> RunAsync()
+        {
+            var path = $"PATH={_folder}:{Environment.GetEnvironmentVariable("PATH")}";
+            await ChildProcess.RunAsync(_folder, ["env", $"KUBECONFIG={plane.AdminAccess}", path, "deploy/aspirate/apply"]);
+            var secret = await plane.Client.CoreV1.ReadNamespacedSecretAsync("mesh-secrets", "default");
+            var volumes = await plane.Client.CoreV1.ListNamespacedPersistentVolumeClaimAsync("default");
+            var texts = secret.Data.ToDictionary(key => key.Key, key => Encoding.ASCII.GetString(key.Value));
+            return (texts, [.. volumes.Items.Select(one => one.Uid())]);
+        }
     }
 
     private static void Copy(string from, string to)

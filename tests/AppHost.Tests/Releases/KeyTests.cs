@@ -222,6 +222,44 @@ public sealed class KeyTests(HelmCluster cluster)
         Assert.Equal("cache-password,database-password,mesh-secret,ticket-secret", secret.GetAnnotation("planetary-survival/generated"));
     }
 
+    [Fact]
+    [Trait("Run", "Soak")]
+    public async Task CockroachDB_accepts_the_generated_certificates()
+    {
+        SystemPart.Require(SystemPart.Find("cockroach") is not null, "CockroachDB");
+        await using var release = await cluster.NewReleaseAsync(3);
+        await release.InstallAsync();
+        var keys = await release.KeysAsync();
+        var folder = Directory.CreateDirectory(Path.Combine(cluster.Folder, release.Name)).FullName;
+        foreach (var (file, key) in ((string, string)[])
+        [
+            ("ca.crt", "root-tls/ca.crt"), ("node.crt", "cockroachdb-tls/tls.crt"), ("node.key", "cockroachdb-tls/tls.key"),
+            ("client.root.crt", "root-tls/tls.crt"), ("client.root.key", "root-tls/tls.key"),
+        ])
+        {
+            File.WriteAllBytes(Path.Combine(folder, file), Convert.FromBase64String(keys[key]));
+        }
+
+        await ChildProcess.RunAsync(folder, ["chmod", "600", "node.key", "client.root.key"]);
+        var address = $"localhost:{FreePorts.Next()}";
+        KeyValuePair<string, string>[] quiet =
+            [new("COCKROACH_SKIP_ENABLING_DIAGNOSTIC_REPORTING", "true"), new("COCKROACH_SKIP_UPDATE_CHECK", "true")];
+        await using var node = ChildProcess.Start(
+            folder, ["cockroach", "start-single-node", "--certs-dir=.", $"--listen-addr={address}", "--http-addr=127.0.0.1:0"], quiet);
+
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await using var sql = ChildProcess.Start(
+                    folder, ["cockroach", "sql", "--certs-dir=.", $"--host={address}", "-e", "SELECT 1"]);
+                await sql.WaitForExitAsync(TimeSpan.FromMinutes(1));
+                Assert.False(node.HasExited, node.Output);
+                return sql.ExitCode == 0;
+            },
+            "root has logged in", TimeSpan.FromMinutes(1));
+        await node.KillAsync();
+    }
+
     private static void AssertCertificates(Dictionary<string, string> keys)
     {
         foreach (var (secret, user, host) in ((string, string, string?)[])

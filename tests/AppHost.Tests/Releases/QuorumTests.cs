@@ -37,7 +37,8 @@ public sealed class QuorumTests(HelmCluster cluster)
         // The update is now stuck at its first pod, so it may be undone.
         await cluster.Plane.SetReadyAsync(release.Name, Coordinators);
         await release.HelmAsync([.. release.Upgrade($"{Change},platform.mend={{cockroachdb-0}}"), .. release.Force]);
-        await release.KubectlAsync("wait", $"statefulset/{Database}", $"statefulset/{Coordinators}", "--for=jsonpath={..updatedReplicas}=1");
+        await release.KubectlAsync(
+            "wait", $"statefulset/{Database}", $"statefulset/{Coordinators}", "--for=jsonpath={..updatedReplicas}=1");
         await cluster.Plane.SetReadyAsync(release.Name, Coordinators, 2);
         refusal = await release.FailAsync(["rollback", release.Name, .. release.Force]);
         Assert.Contains("A pod of cockroachdb is not ready", refusal);
@@ -81,7 +82,8 @@ public sealed class QuorumTests(HelmCluster cluster)
         Assert.Equal(3, (await release.Client.AppsV1.ReadNamespacedStatefulSetAsync(Database, release.Name)).Spec.Replicas);
         Assert.Contains("Raft__Members__4", (await release.Client.CoreV1.ReadNamespacedConfigMapAsync("mesh-settings", release.Name)).Data);
         Assert.Equal("5", await release.KubectlAsync(
-            "get", scaling == "hpa" ? "hpa" : "scaledobject", Coordinators, "--output=jsonpath={.spec.maxReplicas}{.spec.maxReplicaCount}"));
+            "get", scaling == "hpa" ? "hpa" : "scaledobject", Coordinators,
+            "--output=jsonpath={.spec.maxReplicas}{.spec.maxReplicaCount}"));
         var address = await release.Client.CoreV1.ReadNamespacedServiceAsync("mesh-coordinator-4-service", release.Name);
         Assert.Equal("Prune=false", address.GetAnnotation("argocd.argoproj.io/sync-options"));
     }

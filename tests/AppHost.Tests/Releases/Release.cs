@@ -156,8 +156,8 @@ internal sealed class Release(HelmCluster cluster, string helm, int version, str
     }
 
     /// <summary>Asserts that an earlier release's keys are unchanged, and that only that of the chart's backup store may be new.</summary>
-    public async Task AssertKeptAsync(Dictionary<string, string> keys) =>
-        Assert.Equal(keys, (await KeysAsync()).Where(key => keys.ContainsKey(key.Key) || key.Key != "backup-store/password").ToDictionary());
+    public async Task AssertKeptAsync(Dictionary<string, string> keys) => Assert.Equal(
+        keys, (await KeysAsync()).Where(key => keys.ContainsKey(key.Key) || key.Key != "backup-store/password").ToDictionary());
 
     public async Task<V1PersistentVolumeClaim> ClaimAsync(string claim)
     {

@@ -70,8 +70,8 @@
 {{/* All that follow take (list $ ROLE …). */}}
 {{- define "platform.namespace" -}}
 {{- $values := (first .).Values -}}
-{{- $roles := concat (list "game-server" "mesh-coordinator" "gateway" "redis" "cockroachdb" "ops" "ops-keys" "backup-store") ($values.services | default list) -}}
-{{ has (index . 1) $roles | ternary $values.namespace $values.monitoringNamespace }}
+{{- $roles := list "game-server" "mesh-coordinator" "gateway" "redis" "cockroachdb" "ops" "ops-keys" "backup-store" -}}
+{{ concat $roles ($values.services | default list) | has (index . 1) | ternary $values.namespace $values.monitoringNamespace }}
 {{- end }}
 
 {{/* The beginning of an object, up to its labels: … API/KIND NAME; the name is the role's if there is none. */}}

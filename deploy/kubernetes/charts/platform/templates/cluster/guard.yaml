@@ -4,7 +4,7 @@ Helm would replace keys in a rollback to 1.2. External Secrets may not at its fi
 */}}
 {{- $name := print .Values.namespace "-guard" }}{{ $needed := list "ca.crt" "tls.crt" "tls.key" "password" }}
 {{- $secrets := include "platform.secrets" . | fromYaml }}{{ range $secrets }}{{ $needed = concat $needed .generated }}{{ end }}
-{{- $names := concat (keys $secrets (include "platform.certificates" . | fromYaml)) (list "backup-store" "internal-authority") | sortAlpha }}
+{{- $names := concat (keys $secrets (include "platform.certificates" . | fromYaml)) (list "backup-store" "internal-authority") }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -12,9 +12,10 @@ metadata: { name: {{ $name }} }
 spec:
   matchConstraints:
     namespaceSelector:
-      matchExpressions: [{ key: kubernetes.io/metadata.name, operator: In, values: {{ list .Values.namespace .Values.monitoringNamespace | toJson }} }]
+      matchExpressions:
+        - { key: kubernetes.io/metadata.name, operator: In, values: {{ list .Values.namespace .Values.monitoringNamespace | toJson }} }
     resourceRules:
-      - { apiGroups: [""], apiVersions: [v1], resources: [secrets], resourceNames: {{ toJson $names }}, operations: [UPDATE] }
+      - { apiGroups: [""], apiVersions: [v1], resources: [secrets], resourceNames: {{ sortAlpha $names | toJson }}, operations: [UPDATE] }
       - { apiGroups: [""], apiVersions: [v1], resources: [configmaps], resourceNames: [mesh-settings], operations: [UPDATE] }
       - apiGroups: [apps, autoscaling, keda.sh]
         apiVersions: ["*"]
@@ -26,7 +27,8 @@ spec:
     - { name: before, expression: "dyn(oldObject).?data.orValue({})" }
     - { name: after, expression: "dyn(object).?data.orValue({})" }
     - { name: filled, expression: "variables.before.filter(key, variables.before[key] != null && variables.before[key] != '')" }
-    - { name: lost, expression: "variables.filled.filter(key, !(key in variables.after) || variables.after[key] == null || variables.after[key] == '')" }
+    - name: lost
+      expression: "variables.filled.filter(key, !(key in variables.after) || variables.after[key] == null || variables.after[key] == '')"
     - { name: changed, expression: "variables.filled.filter(key, key in variables.after && variables.after[key] != variables.before[key])" }
     - { name: was, expression: "dyn(oldObject).?spec.orValue({})" }
     - { name: is, expression: "dyn(object).?spec.orValue({})" }
@@ -34,11 +36,11 @@ spec:
     - { name: ready, expression: "variables.status.?readyReplicas.orValue(0)" }
     - { name: down, expression: "variables.was.?replicas.orValue(0) - variables.ready" }
     - name: mended
-      expression: "object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(pod, pod.startsWith(request.name))"
+      expression: "object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(p, p.startsWith(request.name))"
   validations:
     - expression: >-
         !variables.isSecret || !request.?options.?fieldManager.orValue('').contains('helm') || size(variables.changed + variables.lost) == 0
-      message: Helm may not replace keys, so this secret is kept as it is. Helm still applies the other objects, and the next upgrade works as usual.
+      message: Helm may not replace keys, so this secret is kept. Helm still applies the other objects, and the next upgrade works as usual.
     - expression: '!variables.isSecret || !variables.lost.exists(key, key in {{ toJson $needed }})'
       messageExpression: "'The mesh needs its keys, so they may not be emptied or removed: ' + variables.lost.join(', ')"
     - expression: >-
@@ -51,13 +53,14 @@ spec:
         !variables.lost.exists(key, key.startsWith('Raft__Members__'))
         && ['maxReplicas', 'maxReplicaCount'].all(max, variables.is[?max].orValue(0) >= variables.was[?max].orValue(0))
       message: An update may not remove coordinators, since any may be a Raft voter. Set platform.coordinators to their number.
-    {{- /* Kubernetes replaces the last pod first, although another is down. An update that is stuck at that pod may be corrected or undone. */}}
+    {{- /* Kubernetes replaces the last pod first, although another is down. An update that is stuck at that pod may be changed. */}}
     - expression: >-
         variables.ready == 0 || variables.down <= size(variables.mended) || variables.is.template == variables.was.template
         || variables.down == 1 && variables.status.?updatedReplicas.orValue(0) == 1
         && variables.status.currentRevision != variables.status.updateRevision
       messageExpression: >-
-        'A pod of ' + request.name + ' is not ready, and this update would stop another. Wait for it, or name it in platform.mend if the update mends it.'
+        'A pod of ' + request.name + ' is not ready, and this update would stop another. '
+        + 'Wait for it, or name it in platform.mend if the update mends it.'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

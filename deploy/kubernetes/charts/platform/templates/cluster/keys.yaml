@@ -1,10 +1,12 @@
 {{- /*
-A job adds the keys that are missing, so no revision or rendered file has one, and no tool that applies the chart owns their secrets. It is no hook,
-which kubectl does not know: pods wait for their secrets. A job cannot be changed, so each has another name.
+A job adds the keys that are missing, so no revision or rendered file has one, and no tool that applies the chart owns their secrets.
+It is no hook, which kubectl does not know: pods wait for their secrets. A job cannot be changed, so each has another name.
 */}}
 {{- $namespace := .Values.namespace }}{{ $args := list }}{{ $names := dict $namespace list }}{{ $secrets := dict }}
 {{- if eq .Values.secrets.provider "helm" }}{{ $secrets = include "platform.secrets" . | fromYaml }}{{ end }}
-{{- if include "platform.storesBackups" . }}{{ $_ := set $secrets "backup-store" (dict "role" "ops" "generated" (list "password")) }}{{ end }}
+{{- if include "platform.storesBackups" . }}
+{{- $_ := set $secrets "backup-store" (dict "role" "ops" "generated" (list "password")) }}
+{{- end }}
 {{- range $name, $secret := $secrets }}
 {{- $space := include "platform.namespace" (list $ $secret.role) }}
 {{- $args = append $args (printf "--keys=%s/%s=%s" $space $name (join "," $secret.generated)) }}
@@ -17,8 +19,8 @@ which kubectl does not know: pods wait for their secrets. A job cannot be change
 {{- end }}
 {{- end }}
 {{- if $args }}
-{{- range $space, $secrets := $names }}
-{{- $rules := list (dict "apiGroups" (list "") "resources" (list "secrets") "resourceNames" $secrets "verbs" (list "get" "create" "patch")) }}
+{{- range $space, $own := $names }}
+{{- $rules := list (dict "apiGroups" (list "") "resources" (list "secrets") "resourceNames" $own "verbs" (list "get" "create" "patch")) }}
 {{- if eq $space $namespace }}{{ $rules = concat $rules (include "platform.rightsForKeys" $ | fromYamlArray) }}{{ end }}
 {{- include "platform.role" (list $ "ops-keys" $space $rules) }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{- /*
-A missing namespace is created by a hook, so that no revision lists it. One that exists is left alone, unless release 1.2 or an earlier one has
-created it. Helm itself creates the release's. The node exporter and Fluent Bit have to see their node. All other pods would pass as restricted.
+A hook creates a missing namespace, so no revision lists it. One that exists is left alone, unless release 1.2 or an earlier one created it.
+Helm itself creates the release's. The node exporter and Fluent Bit have to see their node. All other pods would pass as restricted.
 */}}
 {{- range $name, $profile := dict .Values.namespace "restricted" .Values.monitoringNamespace "privileged" }}
 {{- $live := lookup "v1" "Namespace" "" $name }}
