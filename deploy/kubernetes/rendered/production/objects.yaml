@@ -4827,7 +4827,8 @@ metadata: { name: planetary-survival-guard }
 spec:
   matchConstraints:
     namespaceSelector:
-      matchExpressions: [{ key: kubernetes.io/metadata.name, operator: In, values: ["planetary-survival","monitoring"] }]
+      matchExpressions:
+        - { key: kubernetes.io/metadata.name, operator: In, values: ["planetary-survival","monitoring"] }
     resourceRules:
       - { apiGroups: [""], apiVersions: [v1], resources: [secrets], resourceNames: ["backup-store","cockroachdb-tls","internal-authority","mesh-secrets","mesh-tls","monitoring-secrets","redis-tls","root-tls"], operations: [UPDATE] }
       - { apiGroups: [""], apiVersions: [v1], resources: [configmaps], resourceNames: [mesh-settings], operations: [UPDATE] }
@@ -4841,7 +4842,8 @@ spec:
     - { name: before, expression: "dyn(oldObject).?data.orValue({})" }
     - { name: after, expression: "dyn(object).?data.orValue({})" }
     - { name: filled, expression: "variables.before.filter(key, variables.before[key] != null && variables.before[key] != '')" }
-    - { name: lost, expression: "variables.filled.filter(key, !(key in variables.after) || variables.after[key] == null || variables.after[key] == '')" }
+    - name: lost
+      expression: "variables.filled.filter(key, !(key in variables.after) || variables.after[key] == null || variables.after[key] == '')"
     - { name: changed, expression: "variables.filled.filter(key, key in variables.after && variables.after[key] != variables.before[key])" }
     - { name: was, expression: "dyn(oldObject).?spec.orValue({})" }
     - { name: is, expression: "dyn(object).?spec.orValue({})" }
@@ -4849,11 +4851,11 @@ spec:
     - { name: ready, expression: "variables.status.?readyReplicas.orValue(0)" }
     - { name: down, expression: "variables.was.?replicas.orValue(0) - variables.ready" }
     - name: mended
-      expression: "object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(pod, pod.startsWith(request.name))"
+      expression: "object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(p, p.startsWith(request.name))"
   validations:
     - expression: >-
         !variables.isSecret || !request.?options.?fieldManager.orValue('').contains('helm') || size(variables.changed + variables.lost) == 0
-      message: Helm may not replace keys, so this secret is kept as it is. Helm still applies the other objects, and the next upgrade works as usual.
+      message: Helm may not replace keys, so this secret is kept. Helm still applies the other objects, and the next upgrade works as usual.
     - expression: '!variables.isSecret || !variables.lost.exists(key, key in ["ca.crt","tls.crt","tls.key","password","mesh-secret","ticket-secret","account-keys","database-password","cache-password","backup-key","grafana-password"])'
       messageExpression: "'The mesh needs its keys, so they may not be emptied or removed: ' + variables.lost.join(', ')"
     - expression: >-
@@ -4871,7 +4873,8 @@ spec:
         || variables.down == 1 && variables.status.?updatedReplicas.orValue(0) == 1
         && variables.status.currentRevision != variables.status.updateRevision
       messageExpression: >-
-        'A pod of ' + request.name + ' is not ready, and this update would stop another. Wait for it, or name it in platform.mend if the update mends it.'
+        'A pod of ' + request.name + ' is not ready, and this update would stop another. '
+        + 'Wait for it, or name it in platform.mend if the update mends it.'
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/guard.yaml
 apiVersion: admissionregistration.k8s.io/v1
