@@ -18,7 +18,7 @@ spec:
               cockroach cert create-client root
               exec cockroach "$@"
             - sh
-          args: [start-single-node, --store=/cockroach/cockroach-data]
+          args: [start-single-node, --certs-dir=/tmp/certs, --store=/cockroach/cockroach-data]
           envFrom: null
           env:
             - { name: COCKROACH_CERTS_DIR, value: /tmp/certs }

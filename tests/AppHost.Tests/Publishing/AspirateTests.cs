@@ -101,7 +101,8 @@ public sealed class AspirateTests : IDisposable
         await using var sqlProcess = ChildProcess.Start(
             _folder,
             [
-                .. database.Command, .. database.Args.Select(word => word.Replace("/cockroach", _folder)),
+                .. database.Command,
+                .. database.Args.Select(word => word.Replace("=/tmp", $"={_folder}").Replace("=/cockroach", $"={_folder}")),
                 $"--listen-addr=127.0.0.1:{sqlPort}", "--http-addr=127.0.0.1:0",
             ],
             variables);

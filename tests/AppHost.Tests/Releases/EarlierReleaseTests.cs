@@ -158,7 +158,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         var steps = Regex.Match(refusal, "(?s)cannot run beside 2.0.*(Stop the mesh.*Back up the world.*)Upgrade, which starts the mesh");
         Assert.True(steps.Success, refusal);
         await release.FollowAsync(steps.Groups[1].Value.Replace("\n      ", "\n", StringComparison.Ordinal));
-        Assert.Contains("parameters.shop is unknown", await release.RefuseAsync(release.Upgrade()));
+        Assert.Contains("'/parameters': additional properties 'shop' not allowed", await release.RefuseAsync(release.Upgrade()));
         Assert.Contains("Set Deploy:Architecture", (await appHost.RunAsync(deploy)).Output);
     }
 

@@ -81,7 +81,7 @@ Volumes and keys cannot move to another namespace. Set platform.namespace to {{ 
 
 platform.coordinators cannot be lowered to {{ .Values.coordinators }}, because any member may be a Raft voter. Set it to its former value again.
 {{- end }}
-{{- /* guard.yaml refuses the same, but only halfway through an upgrade, and it knows no pod's name. */}}
+{{- /* files/guard.yaml refuses the same, but only halfway through an upgrade, and it knows no pod's name. */}}
 {{- range $role := list "cockroachdb" "mesh-coordinator" }}{{ $mend := $.Values.mend | default list }}
 {{- $count := int (include "platform.installedSet" (list $ $role) | fromJson).replicas }}{{ $down := list }}
 {{- range until $count }}

@@ -1,33 +1,21 @@
-{{- /* (list $ ROLE NAMESPACE RULES) */}}
+{{- /* (list $ ROLE NAMESPACE RULES): gives a role rights in a namespace, or in the whole cluster if that is empty. */}}
 {{- define "platform.role" }}
-{{- $role := index . 1 }}
+{{- $role := index . 1 }}{{ $space := index . 2 }}{{ $kind := empty $space | ternary "ClusterRole" "Role" }}
+{{- $name := empty $space | ternary (print (first .).Values.namespace "-" $role) $role }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: { name: {{ $role }}, namespace: {{ index . 2 }} }
+kind: {{ $kind }}
+metadata: { name: {{ $name }}{{ with $space }}, namespace: {{ . }}{{ end }} }
 rules: {{- toYaml (last .) | nindent 2 }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: { name: {{ $role }}, namespace: {{ index . 2 }} }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }} }
+kind: {{ $kind }}Binding
+metadata: { name: {{ $name }}{{ with $space }}, namespace: {{ . }}{{ end }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: {{ $kind }}, name: {{ $name }} }
 subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" . }} }]
 {{- end }}
-{{- define "platform.rights" }}
-mesh-coordinator:
-  - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [game-server], verbs: [get, patch] }
-  - { apiGroups: [""], resources: [pods], verbs: [watch] }
-prometheus:
-  - { apiGroups: [""], resources: [pods], verbs: [list, watch] }
-kube-state-metrics:
-  - { apiGroups: [""], resources: [pods, persistentvolumeclaims], verbs: [list, watch] }
-  - { apiGroups: [apps], resources: [deployments, statefulsets], verbs: [list, watch] }
-  - { apiGroups: [batch], resources: [cronjobs], verbs: [list, watch] }
-fluent-bit:
-  - { apiGroups: [""], resources: [pods], verbs: [get] }
-{{- end }}
 {{- range $role := include "platform.roles" . | splitList " " }}
-{{- $rules := get (include "platform.rights" $ | fromYaml) $role }}
+{{- $rules := get ($.Files.Get "files/rights.yaml" | fromYaml) $role }}
 {{ include "platform.object" (list $ $role "v1/ServiceAccount") }}
   {{- /* Argo CD runs the hook that backs up before it applies anything else. */}}
   {{- $isHook := and (eq $role "ops") (not $.Values.found.cluster) }}
@@ -44,21 +32,10 @@ imagePullSecrets: [{{ range . }}{ name: {{ . }} }, {{ end }}]
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $onNodes := dict }}
-{{- if include "platform.readsNodes" . }}{{ $_ := set $onNodes "game-server" "{ apiGroups: [''], resources: [nodes], verbs: [get] }" }}{{ end }}
-{{- if include "platform.runs" (list $ "prometheus") }}
-{{- $_ := set $onNodes "prometheus" "{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }" }}
+{{- if include "platform.readsNodes" . }}
+{{- include "platform.role" (list $ "game-server" "" (fromYamlArray "[{ apiGroups: [''], resources: [nodes], verbs: [get] }]")) }}
 {{- end }}
-{{- range $role, $rule := $onNodes }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata: { name: {{ $.Values.namespace }}-{{ $role }} }
-rules: [{{ $rule }}]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: { name: {{ $.Values.namespace }}-{{ $role }} }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $.Values.namespace }}-{{ $role }} }
-subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" (list $ $role) }} }]
+{{- if include "platform.runs" (list $ "prometheus") }}
+{{- $rules := fromYamlArray "[{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }]" }}
+{{- include "platform.role" (list $ "prometheus" "" $rules) }}
 {{- end }}
