@@ -22,6 +22,7 @@ internal sealed class ControlPlane : IAsyncDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("planetary-kubernetes-").FullName;
     private readonly List<ChildProcess> _processes = [];
     private readonly int _port = FreePorts.Next();
+    private bool _isInstalled;
 
     /// <summary>The folder of the chart.</summary>
     public static string Chart { get; } = SourceRoot.Find("deploy", "kubernetes");
@@ -65,14 +66,15 @@ internal sealed class ControlPlane : IAsyncDisposable
     /// <summary>Runs kubectl or helm against it; throws if that fails.</summary>
     public Task RunAsync(params string[] command) => ChildProcess.RunAsync(_folder, [.. command, "--kubeconfig=admin"]);
 
-    /// <summary>Installs the chart for development, or upgrades it, with these further arguments.</summary>
+    /// <summary>Installs the chart for development, or upgrades it without a backup, with these further arguments.</summary>
     public async Task DeployAsync(params string[] more)
     {
         await RunAsync(
         [
             "helm", "upgrade", "--install", "planet", Chart, "--values", Path.Combine(Chart, "values", "development.yaml"),
-            "--set", "platform.front.edgeHost=127.0.0.1", .. more,
+            "--set", "platform.front.edgeHost=127.0.0.1", $"--no-hooks={_isInstalled}", .. more,
         ]);
+        _isInstalled = true;
         await this.RunKeyJobsAsync(Namespace);
     }
 
