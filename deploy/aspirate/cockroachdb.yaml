@@ -1,5 +1,5 @@
 # CockroachDB checks passwords only with TLS, so each container makes certificates of its own, which no client verifies.
-# The startup probe creates the database and sets the password. A subPath would hide the data of an existing installation.
+# The startup probe creates the database and the mesh's user. A subPath would hide the data of an existing installation.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -29,7 +29,16 @@ spec:
               command:
                 - sh
                 - -ec
-                - printf '%s\n' "ALTER USER root WITH PASSWORD '$PASSWORD';" "CREATE DATABASE IF NOT EXISTS world;" | cockroach sql
+                - |
+                  cockroach sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD '$PASSWORD';
+                  CREATE DATABASE IF NOT EXISTS world;
+                  GRANT ALL ON DATABASE world TO mesh;
+                  END
+                  # Up to 1.3, root created the tables.
+                  tables=$(cockroach sql --format=tsv --execute='SELECT table_name FROM [SHOW TABLES FROM world]')
+                  echo "$tables" | sed '1d; s/.*/GRANT ALL ON TABLE world.public."&" TO mesh;/' | cockroach sql
             periodSeconds: 5
             timeoutSeconds: 30
             failureThreshold: 120

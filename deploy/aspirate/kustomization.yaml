@@ -71,7 +71,7 @@ patches:
         path: /spec/template/spec/containers/0/env/-
         value:
           name: ConnectionStrings__world
-          value: Host=cockroachdb;Port=26257;Database=world;Username=root;SSL Mode=Require;Password=$(DATABASE_PASSWORD)
+          value: Host=cockroachdb;Port=26257;Database=world;Username=mesh;SSL Mode=Require;Password=$(DATABASE_PASSWORD)
   - target:
       kind: Deployment
       name: (game-server|gateway)

@@ -109,18 +109,15 @@ public sealed class AspirateTests : IDisposable
         var words = redis.Args.Select(word => Expand(word, Variables(redis)));
         await using var redisProcess = ChildProcess.Start(
             _folder, ["redis-server", .. words, "--bind", "127.0.0.1", "--port", $"{redisPort}"]);
-        await Wait.UntilAsync(
-            async () =>
-            {
-                await using var probe = ChildProcess.Start(_folder, database.StartupProbe.Exec.Command, variables);
-                await probe.WaitForExitAsync(TimeSpan.FromMinutes(1));
-                Assert.False(sqlProcess.HasExited, sqlProcess.Output);
-                return probe.ExitCode == 0;
-            },
-            "the database has started", TimeSpan.FromMinutes(2));
+        await Wait.UntilAsync(() => SucceedsAsync(database.StartupProbe.Exec.Command), "the database has started", TimeSpan.FromMinutes(1));
 
+        // As in a world of release 1.3.
+        Assert.True(await SucceedsAsync(["cockroach", "sql", "--execute=CREATE TABLE world.earlier (id INT PRIMARY KEY)"]));
+        Assert.True(await SucceedsAsync(database.StartupProbe.Exec.Command));
         await using var connection = new NpgsqlConnection(world);
         await connection.OpenAsync();
+        await using var change = new NpgsqlCommand("ALTER TABLE earlier ADD name TEXT; CREATE TABLE later (id INT)", connection);
+        await change.ExecuteNonQueryAsync();
         await using var stranger = new NpgsqlConnection($"{world};Password=other");
         Assert.Contains("password authentication failed", (await Assert.ThrowsAsync<PostgresException>(stranger.OpenAsync)).Message);
         await using var cache = await ConnectionMultiplexer.ConnectAsync(
@@ -128,6 +125,14 @@ public sealed class AspirateTests : IDisposable
         await cache.GetDatabase().PingAsync();
         Assert.Contains("NOAUTH", await Published.ToolAsync("redis-cli", "-p", $"{redisPort}", "ping"));
         await sqlProcess.KillAsync();
+
+        async Task<bool> SucceedsAsync(IEnumerable<string> command)
+        {
+            await using var client = ChildProcess.Start(_folder, command, variables);
+            await client.WaitForExitAsync(TimeSpan.FromMinutes(1));
+            Assert.False(sqlProcess.HasExited, sqlProcess.Output);
+            return client.ExitCode == 0;
+        }
 
         V1Container Server(string name) =>
             objects.OfType<V1StatefulSet>().Single(one => one.Name() == name).Spec.Template.Spec.Containers[0];

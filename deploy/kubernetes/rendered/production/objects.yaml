@@ -2376,7 +2376,16 @@ reclaimPolicy: Retain
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: { name: planetary-survival-prometheus }
-rules: [{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }]
+rules:
+  - apiGroups:
+    - ""
+    resources:
+    - nodes
+    - nodes/metrics
+    verbs:
+    - get
+    - list
+    - watch
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -4827,7 +4836,8 @@ metadata: { name: planetary-survival-guard }
 spec:
   matchConstraints:
     namespaceSelector:
-      matchExpressions: [{ key: kubernetes.io/metadata.name, operator: In, values: ["planetary-survival","monitoring"] }]
+      matchExpressions:
+        - { key: kubernetes.io/metadata.name, operator: In, values: ["planetary-survival","monitoring"] }
     resourceRules:
       - { apiGroups: [""], apiVersions: [v1], resources: [secrets], resourceNames: ["backup-store","cockroachdb-tls","internal-authority","mesh-secrets","mesh-tls","monitoring-secrets","redis-tls","root-tls"], operations: [UPDATE] }
       - { apiGroups: [""], apiVersions: [v1], resources: [configmaps], resourceNames: [mesh-settings], operations: [UPDATE] }
@@ -4837,41 +4847,64 @@ spec:
         resourceNames: [cockroachdb, mesh-coordinator]
         operations: [UPDATE]
   variables:
-    - { name: isSecret, expression: "request.kind.kind == 'Secret'" }
-    - { name: before, expression: "dyn(oldObject).?data.orValue({})" }
-    - { name: after, expression: "dyn(object).?data.orValue({})" }
-    - { name: filled, expression: "variables.before.filter(key, variables.before[key] != null && variables.before[key] != '')" }
-    - { name: lost, expression: "variables.filled.filter(key, !(key in variables.after) || variables.after[key] == null || variables.after[key] == '')" }
-    - { name: changed, expression: "variables.filled.filter(key, key in variables.after && variables.after[key] != variables.before[key])" }
-    - { name: was, expression: "dyn(oldObject).?spec.orValue({})" }
-    - { name: is, expression: "dyn(object).?spec.orValue({})" }
-    - { name: status, expression: "dyn(oldObject).?status.orValue({})" }
-    - { name: ready, expression: "variables.status.?readyReplicas.orValue(0)" }
-    - { name: down, expression: "variables.was.?replicas.orValue(0) - variables.ready" }
-    - name: mended
-      expression: "object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(pod, pod.startsWith(request.name))"
+    - expression: '["ca.crt","tls.crt","tls.key","password","mesh-secret","ticket-secret","account-keys","database-password","cache-password","backup-key","grafana-password"]'
+      name: needed
+    - expression: request.kind.kind == 'Secret'
+      name: isSecret
+    - expression: dyn(oldObject).?data.orValue({})
+      name: before
+    - expression: dyn(object).?data.orValue({})
+      name: after
+    - expression: variables.before.filter(key, variables.before[key] != null && variables.before[key]
+        != '')
+      name: filled
+    - expression: variables.filled.filter(key, !(key in variables.after) || variables.after[key]
+        == null || variables.after[key] == '')
+      name: lost
+    - expression: variables.filled.filter(key, key in variables.after && variables.after[key]
+        != variables.before[key])
+      name: changed
+    - expression: dyn(oldObject).?spec.orValue({})
+      name: was
+    - expression: dyn(object).?spec.orValue({})
+      name: is
+    - expression: dyn(oldObject).?status.orValue({})
+      name: status
+    - expression: variables.status.?readyReplicas.orValue(0)
+      name: ready
+    - expression: variables.was.?replicas.orValue(0) - variables.ready
+      name: down
+    - expression: object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(p,
+        p.startsWith(request.name))
+      name: mended
   validations:
-    - expression: >-
-        !variables.isSecret || !request.?options.?fieldManager.orValue('').contains('helm') || size(variables.changed + variables.lost) == 0
-      message: Helm may not replace keys, so this secret is kept as it is. Helm still applies the other objects, and the next upgrade works as usual.
-    - expression: '!variables.isSecret || !variables.lost.exists(key, key in ["ca.crt","tls.crt","tls.key","password","mesh-secret","ticket-secret","account-keys","database-password","cache-password","backup-key","grafana-password"])'
-      messageExpression: "'The mesh needs its keys, so they may not be emptied or removed: ' + variables.lost.join(', ')"
-    - expression: >-
-        oldObject.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue()
-        || !object.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue() || size(variables.changed) == 0
-      messageExpression: "'The secret store has other keys than the mesh uses. Copy these into the store: ' + variables.changed.join(', ')"
-    - expression: "request.name != 'cockroachdb' || variables.is.?replicas.orValue(0) >= variables.was.?replicas.orValue(0)"
-      message: An update may not remove database nodes, so they are kept as they are. Set platform.database.replicas to their number.
-    - expression: >-
-        !variables.lost.exists(key, key.startsWith('Raft__Members__'))
-        && ['maxReplicas', 'maxReplicaCount'].all(max, variables.is[?max].orValue(0) >= variables.was[?max].orValue(0))
-      message: An update may not remove coordinators, since any may be a Raft voter. Set platform.coordinators to their number.
-    - expression: >-
-        variables.ready == 0 || variables.down <= size(variables.mended) || variables.is.template == variables.was.template
-        || variables.down == 1 && variables.status.?updatedReplicas.orValue(0) == 1
-        && variables.status.currentRevision != variables.status.updateRevision
-      messageExpression: >-
-        'A pod of ' + request.name + ' is not ready, and this update would stop another. Wait for it, or name it in platform.mend if the update mends it.'
+    - expression: '!variables.isSecret || !request.?options.?fieldManager.orValue('''').contains(''helm'')
+        || size(variables.changed + variables.lost) == 0'
+      message: Helm may not replace keys, so this secret is kept. Helm still applies the
+        other objects, and the next upgrade works as usual.
+    - expression: '!variables.isSecret || !variables.lost.exists(key, key in variables.needed)'
+      messageExpression: '''The mesh needs its keys, so they may not be emptied or removed:
+        '' + variables.lost.join('', '')'
+    - expression: oldObject.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue()
+        || !object.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue()
+        || size(variables.changed) == 0
+      messageExpression: '''The secret store has other keys than the mesh uses. Copy these
+        into the store: '' + variables.changed.join('', '')'
+    - expression: request.name != 'cockroachdb' || variables.is.?replicas.orValue(0) >=
+        variables.was.?replicas.orValue(0)
+      message: An update may not remove database nodes, so they are kept as they are.
+        Set platform.database.replicas to their number.
+    - expression: '!variables.lost.exists(key, key.startsWith(''Raft__Members__'')) &&
+        [''maxReplicas'', ''maxReplicaCount''].all(max, variables.is[?max].orValue(0)
+        >= variables.was[?max].orValue(0))'
+      message: An update may not remove coordinators, since any may be a Raft voter. Set
+        platform.coordinators to their number.
+    - expression: variables.ready == 0 || variables.down <= size(variables.mended) ||
+        variables.is.template == variables.was.template || variables.down == 1 && variables.status.?updatedReplicas.orValue(0)
+        == 1 && variables.status.currentRevision != variables.status.updateRevision
+      messageExpression: '''A pod of '' + request.name + '' is not ready, and this update
+        would stop another. '' + ''Wait for it, or name it in platform.mend if the update
+        mends it.'''
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/guard.yaml
 apiVersion: admissionregistration.k8s.io/v1
