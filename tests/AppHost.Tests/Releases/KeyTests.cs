@@ -155,8 +155,7 @@ public sealed class KeyTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task A_key_that_was_saved_as_UTF_16_keeps_its_bytes(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -195,8 +194,7 @@ public sealed class KeyTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task A_world_whose_secret_is_gone_gets_its_old_keys_and_not_new_ones(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);

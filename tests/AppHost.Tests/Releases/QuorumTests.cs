@@ -15,8 +15,7 @@ public sealed class QuorumTests(HelmCluster cluster)
     private const string Change = "platform.tag=next,platform.database.locality=region=next";
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task While_a_member_is_down_only_the_update_that_mends_it_is_applied(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
