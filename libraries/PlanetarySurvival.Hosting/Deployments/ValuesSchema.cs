@@ -25,7 +25,8 @@ internal sealed class ValuesSchema
         ["flag"] = ("[Tt][Rr][Uu][Ee]|[Ff][Aa][Ll][Ss][Ee]|1|0|", "true or false"),
         ["name"] = ("([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?", "a name of lower-case letters, digits and hyphens"),
         ["host"] = ("([a-zA-Z0-9]([-.a-zA-Z0-9]*[a-zA-Z0-9])?|YOUR-.*)?", "a host name, without scheme and port"),
-        ["registry"] = (@"((https?://)?([-\w]+[.:][-\w.:]+|localhost)(/[-a-z0-9._]+)*/*)?", "a host with a dot or a port, and an optional path"),
+        ["registry"] = (@"((https?://)?([-\w]+[.:][-\w.:]+|localhost)(/[-a-z0-9._]+)*/*)?",
+            "a host with a dot or a port, and an optional path"),
         ["range"] = (@"((\d+(\.\d+){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*)/\d+)?", "an address range such as 10.0.0.0/8"),
         ["quantity"] = (@"(\d+\.?\d*|\.\d+)(m|[kMGTP]|[KMGTP]i|[eE]\d+)?", "a quantity such as 500m or 10Gi"),
     };

@@ -73,7 +73,8 @@ public sealed class RestoreTests : IAsyncDisposable
             await _plane.DefineOperatorKindsAsync();
         await _plane.RunAsync("kubectl", "create", "namespace", Namespace);
         await _plane.RunAsync(
-            "kubectl", "create", "secret", "generic", "mesh-secrets", "-n", Namespace, "--from-literal=backup-key=a", "--from-literal=account-keys=b");
+            "kubectl", "create", "secret", "generic", "mesh-secrets", "-n", Namespace,
+            "--from-literal=backup-key=a", "--from-literal=account-keys=b");
         await _plane.DeployAsync(
             "--set", value, "--set", "platform.backups.places={s3://one,s3://two?AWS_REGION=far&AUTH=implicit}",
             "--set", "platform.backups.keysCopied=true", "--set", "platform.networks.database={127.0.0.1/32}",

@@ -28,7 +28,8 @@ public sealed class BackupChartTests : IDisposable
         Assert.Equal("http://backup-store:8333", query["AWS_ENDPOINT"]);
         Assert.Equal(SecretOf(store, "AWS_SECRET_ACCESS_KEY"), SecretOf(job, "BACKUP_STORE_PASSWORD"));
         Assert.Equal(
-            [true, true, false], ((string[])["cockroachdb", "backup-hourly", "gateway"]).Select(pod => chart.Permit(pod, "backup-store", 8333)));
+            [true, true, false],
+            ((string[])["cockroachdb", "backup-hourly", "gateway"]).Select(pod => chart.Permit(pod, "backup-store", 8333)));
 
         var ports = Regex.Matches(store.Command[^1], Port).ToDictionary(port => port.Value, _ => $"{FreePorts.Next()}");
         var file = $"http://127.0.0.1:{ports["8333"]}/{place.Host}{place.AbsolutePath}/file";
@@ -43,7 +44,8 @@ public sealed class BackupChartTests : IDisposable
         Assert.Equal("a backup", File.ReadAllText(Path.Combine(_folder, "received")));
         using var anonymous = await http.GetAsync(file, TestContext.Current.CancellationToken);
         Assert.Equal(HttpStatusCode.Forbidden, anonymous.StatusCode);
-        using var ready = await http.GetAsync(new Uri(new Uri(file), store.ReadinessProbe.HttpGet.Path), TestContext.Current.CancellationToken);
+        var readiness = new Uri(new Uri(file), store.ReadinessProbe.HttpGet.Path);
+        using var ready = await http.GetAsync(readiness, TestContext.Current.CancellationToken);
         Assert.Equal(HttpStatusCode.OK, ready.StatusCode);
         await server.KillAsync();
 
@@ -106,7 +108,8 @@ public sealed class BackupChartTests : IDisposable
 
         var pod = Hook(otherAccess).Spec;
         Assert.Contains("pre-upgrade", first.One<V1ServiceAccount>(pod.ServiceAccountName).Metadata.Annotations["helm.sh/hook"]);
-        Assert.All(pod.Volumes.Where(volume => volume.EmptyDir is null), one => Assert.True(one.Secret?.Optional ?? one.ConfigMap?.Optional));
+        Assert.All(
+            pod.Volumes.Where(volume => volume.EmptyDir is null), one => Assert.True(one.Secret?.Optional ?? one.ConfigMap?.Optional));
         Assert.True(pod.Containers[0].EnvFrom.Single().SecretRef.Optional);
         Assert.True(pod.Containers[0].Env.Single(one => one.ValueFrom is not null).ValueFrom.SecretKeyRef.Optional);
 

@@ -84,7 +84,8 @@ public sealed partial class DatabaseChartTests : IDisposable
             words => Assert.Equal(["--if-active", "--gateway=http://gateway-service:8080"], words));
         Assert.True(chart.Permit("backup-daily", "gateway", 8080));
         Assert.Contains(
-            "--if-active", chart.Pods.Single(one => one.Name.StartsWith("backup-before", StringComparison.Ordinal)).Spec.Containers[0].Args);
+            "--if-active",
+            chart.Pods.Single(one => one.Name.StartsWith("backup-before", StringComparison.Ordinal)).Spec.Containers[0].Args);
         Assert.True(chart.One<V1CronJob>("restore").Spec.Suspend);
         Assert.Equal(["init", "ops", "owner"], pod.InitContainers.Concat(pod.Containers).Select(container => container.Name));
         Assert.Contains(pod.InitContainers[0].Env, variable => variable is { Name: "INITIALISE", Value: "false" });

@@ -45,7 +45,8 @@ public sealed class ProviderValuesTests
             where one.Key.StartsWith("traefik.", StringComparison.Ordinal)
             select $"{one.Key.Split('/')[1]}={one.Value}"));
         Assert.Equal(
-            annotation.Contains('@') ? ["https"] : [], chart.Custom("Middleware").Select(one => $"{one["spec"]!["redirectScheme"]!["scheme"]}"));
+            annotation.Contains('@') ? ["https"] : [],
+            chart.Custom("Middleware").Select(one => $"{one["spec"]!["redirectScheme"]!["scheme"]}"));
     }
 
     [Fact]

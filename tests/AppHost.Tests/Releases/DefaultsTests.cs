@@ -64,7 +64,8 @@ public sealed class DefaultsTests(HelmCluster cluster)
         Assert.Contains("backup-store:8333", string.Concat(release.Backup!.Spec.Template.Spec.Containers[0].Args));
         Assert.Null((await release.ClaimAsync("data-backup-store-0")).DeletionTimestamp());
 
-        Assert.Contains("delete service game-server-query", await release.RefuseAsync(release.Upgrade("platform.front.nodePorts.query=30078")));
+        Assert.Contains(
+            "delete service game-server-query", await release.RefuseAsync(release.Upgrade("platform.front.nodePorts.query=30078")));
         await release.KubectlAsync("delete", "service", "game-server-query");
         await release.UpgradeAsync("platform.front.nodePorts.query=30078");
         Assert.Equal("30078 30078", await release.KubectlAsync("get", "service/game-server-query", "--output=jsonpath={..nodePort}"));
