@@ -11,7 +11,7 @@ internal sealed class ChartModel
     [
         "game-server", "mesh-coordinator", "gateway", "ops", "redis", "cockroachdb", "prometheus", "alertmanager", "grafana", "kibana",
         "elasticsearch", "fluent-bit", "node-exporter", "kube-state-metrics", "others", "anybody", "api-server", "database", "dns",
-        "external", "ingress", "internet", "keda", "metadata", "monitoring", "nodes", "sign-in",
+        "external", "ingress", "internet", "keda", "metadata", "monitoring", "nodes", "sign-in", "backup-store",
     ];
 
     private readonly PlanetaryMeshResource _mesh;
@@ -100,12 +100,12 @@ internal sealed class ChartModel
         }
         else if (isOfMesh && value is ParameterResource { Secret: true } parameter)
         {
-            var secret = generated is null ? Platform.SecretOfParameter(parameter.Name) : Platform.SecretOfGenerated(generated);
+            var secret = generated is null ? Platform.SecretOfParameter(parameter.Name) : Platform.Secrets;
             objects.AddSecretFile(name, secret, generated ?? Supply(parameter.Name, parameter));
         }
         else if (generated is not null)
         {
-            objects.SetFromSecret(name, Platform.SecretOfGenerated(generated), generated);
+            objects.SetFromSecret(name, Platform.Secrets, generated);
         }
         else
         {

@@ -21,6 +21,8 @@ metadata:
   labels: { pod-security.kubernetes.io/enforce: privileged }
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/namespaces.yaml
 apiVersion: v1
@@ -30,6 +32,8 @@ metadata:
   labels: { pod-security.kubernetes.io/enforce: restricted }
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -106,6 +110,11 @@ spec:
   podSelector: { matchLabels: { planetary-survival/role: mesh-coordinator } }
   policyTypes: [Ingress, Egress]
   ingress:
+    - ports:
+        - { port: 8080, protocol: TCP }
+      from:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: ops } }
     - ports:
         - { port: 8080, protocol: TCP }
         - { port: 9090, protocol: TCP }
@@ -297,6 +306,11 @@ spec:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
           podSelector: { matchLabels: { planetary-survival/role: gateway } }
     - ports:
+        - { port: 8080, protocol: TCP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: mesh-coordinator } }
+    - ports:
         - { port: 26257, protocol: TCP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
@@ -316,6 +330,23 @@ spec:
         - { port: 988, protocol: TCP }
       to:
         - ipBlock: { cidr: "169.254.0.0/16" }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: ops-keys
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops-keys }
+spec:
+  podSelector: { matchLabels: { planetary-survival/role: ops-keys } }
+  policyTypes: [Ingress, Egress]
+  ingress: []
+  egress:
+    - ports:
+        - { port: 443, protocol: TCP }
+        - { port: 6443, protocol: TCP }
+        - { port: 8443, protocol: TCP }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -641,9 +672,9 @@ automountServiceAccountToken: false
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: ops
+  name: ops-keys
   namespace: planetary-survival
-  labels: { planetary-survival/role: ops }
+  labels: { planetary-survival/role: ops-keys }
 automountServiceAccountToken: false
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
@@ -717,6 +748,7 @@ metadata:
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
 data:
+  Game__ActivateInNewWorld: "true"
   Monitoring__AlertManager: "http://alertmanager.monitoring:9093"
   Monitoring__Grafana: "http://grafana.monitoring:3000"
   Monitoring__Prometheus: "http://prometheus.monitoring:9090"
@@ -2166,6 +2198,15 @@ data:
                     persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
                   "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
 ---
+# Source: planetary-survival/charts/platform/templates/stores/backups.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: backup-access
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+data: { "3017ea878ebcca50": "" }
+---
 # Source: planetary-survival/charts/platform/templates/stores/redis.yaml
 apiVersion: v1
 kind: ConfigMap
@@ -2335,7 +2376,16 @@ reclaimPolicy: Retain
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: { name: planetary-survival-prometheus }
-rules: [{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }]
+rules:
+  - apiGroups:
+    - ""
+    resources:
+    - nodes
+    - nodes/metrics
+    verbs:
+    - get
+    - list
+    - watch
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2479,7 +2529,7 @@ spec:
   type: LoadBalancer
   externalTrafficPolicy: Local
   selector: { planetary-survival/role: gateway }
-  ports: [{ name: edge, protocol: UDP, port: 7777 }]
+  ports: [{"name":"edge","port":7777,"protocol":"UDP"}]
 ---
 # Source: planetary-survival/charts/platform/templates/front/doors.yaml
 apiVersion: v1
@@ -2493,7 +2543,7 @@ spec:
   type: LoadBalancer
   externalTrafficPolicy: Local
   selector: { planetary-survival/role: gateway }
-  ports: [{ name: https, port: 443, targetPort: 8443 }]
+  ports: [{"name":"https","port":443,"targetPort":8443}]
 ---
 # Source: planetary-survival/charts/platform/templates/front/doors.yaml
 apiVersion: v1
@@ -2518,6 +2568,7 @@ metadata:
   name: mesh-coordinator-0-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-0 }
@@ -2530,6 +2581,7 @@ metadata:
   name: mesh-coordinator-1-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-1 }
@@ -2542,6 +2594,7 @@ metadata:
   name: mesh-coordinator-2-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-2 }
@@ -2554,6 +2607,7 @@ metadata:
   name: mesh-coordinator-3-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-3 }
@@ -2566,6 +2620,7 @@ metadata:
   name: mesh-coordinator-4-service
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
+  annotations: {"argocd.argoproj.io/sync-options":"Prune=false","kustomize.toolkit.fluxcd.io/prune":"disabled"}
 spec:
   publishNotReadyAddresses: true
   selector: { planetary-survival/role: mesh-coordinator, statefulset.kubernetes.io/pod-name: mesh-coordinator-4 }
@@ -2867,9 +2922,6 @@ spec:
       serviceAccountName: node-exporter
       enableServiceLinks: false
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
-      hostNetwork: true
-      hostPID: true
-      tolerations: [{ operator: Exists }]
       containers:
         - name: node-exporter
           image: docker.io/prom/node-exporter:v1.12.1
@@ -2885,6 +2937,9 @@ spec:
           env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }]
           ports: [{ name: http, containerPort: 29100 }]
           volumeMounts: [{ name: host, mountPath: /host, readOnly: true, mountPropagation: HostToContainer }]
+      hostNetwork: true
+      hostPID: true
+      tolerations: [{ operator: Exists }]
       volumes: [{ name: host, hostPath: { path: / } }]
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/logs.yaml
@@ -2904,7 +2959,6 @@ spec:
       serviceAccountName: fluent-bit
       enableServiceLinks: false
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
-      tolerations: [{ operator: Exists }]
       containers:
         - name: fluent-bit
           image: docker.io/fluent/fluent-bit:5.1.1
@@ -2920,6 +2974,7 @@ spec:
             runAsUser: 0
           command: [/fluent-bit/bin/fluent-bit, --config=/files/fluent-bit.yaml]
           volumeMounts: [{ name: files, mountPath: /files }, { name: logs, mountPath: /var/log, readOnly: true }, { name: positions, mountPath: /positions }]
+      tolerations: [{ operator: Exists }]
       volumes:
         - { name: files, configMap: { name: fluent-bit } }
         - { name: logs, hostPath: { path: /var/log } }
@@ -2983,7 +3038,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "2d4310b2b9f23974df9b3227656eb256fa855462f52626870c0e76439072d67f"
+        planetary-survival/settings: "72cf446c7c7c56db3a376dd650d2f311f6b936eb591e1bbdc39d8d8bdae59c45"
         planetary-survival/monitoring: "helm monitoring"
       labels:
         app.kubernetes.io/name: "planetary-survival"
@@ -3334,6 +3389,7 @@ metadata:
   name: cockroachdb
   namespace: planetary-survival
   labels: { planetary-survival/role: cockroachdb }
+  annotations: { planetary-survival/mend: "" }
 spec:
   serviceName: cockroachdb-headless
   replicas: 5
@@ -3356,7 +3412,6 @@ spec:
       topologySpreadConstraints:
         - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { planetary-survival/role: cockroachdb } } }
         - { topologyKey: kubernetes.io/hostname, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { planetary-survival/role: cockroachdb } } }
-      terminationGracePeriodSeconds: 300
       containers:
         - name: cockroachdb
           image: docker.io/cockroachdb/cockroach:v25.4.14
@@ -3386,6 +3441,7 @@ spec:
           livenessProbe: { httpGet: { scheme: HTTPS, path: /health, port: http }, initialDelaySeconds: 30, periodSeconds: 30, timeoutSeconds: 5 }
           readinessProbe: { httpGet: { scheme: HTTPS, path: "/health?ready=1", port: http }, periodSeconds: 2, failureThreshold: 2, timeoutSeconds: 2 }
           volumeMounts: [{ name: data, mountPath: /data }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
+      terminationGracePeriodSeconds: 300
       volumes:
         - { name: tmp, emptyDir: {} }
         - name: trust
@@ -3412,7 +3468,6 @@ spec:
         storageClassName: fast-ssd
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 20Gi } }
-  minReadySeconds: 20
   template:
     metadata:
       labels: { planetary-survival/role: redis }
@@ -3481,11 +3536,14 @@ spec:
         - { name: files, configMap: { name: redis } }
         - { name: trust, secret: { secretName: redis-tls } }
         - { name: tmp, emptyDir: {} }
+  minReadySeconds: 20
 ---
 # Source: planetary-survival/templates/game-server/statefulset.yaml
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
+  annotations:
+    planetary-survival/mend: ""
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
@@ -3506,7 +3564,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "1af8b0eaa261a5d846432e6e24aa7fdda3e830acd37d9382eb05764504303b10"
+        planetary-survival/settings: "05b081d900955b030e8bdebd85114ba65a15894e1bab74eb04cd118bcdf8bcf6"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "game-server"
@@ -3697,6 +3755,8 @@ spec:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
+        annotations:
+          argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
         name: "data"
       spec:
         accessModes:
@@ -3710,6 +3770,8 @@ spec:
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
+  annotations:
+    planetary-survival/mend: ""
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
@@ -3730,7 +3792,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "6e4032b0bf22ef6ece67f31784449eee1717e820ca29548b914af0f2d039f4d3"
+        planetary-survival/settings: "c0f9f007c460c227632faefb31a2cd81dd784fb36538e0169bb3517c0d49bb29"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "mesh-coordinator"
@@ -3886,6 +3948,8 @@ spec:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
+        annotations:
+          argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
         name: "data"
       spec:
         accessModes:
@@ -3899,7 +3963,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-30e3f88c
+  name: cockroachdb-init-cf59c6c8
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3935,7 +3999,7 @@ spec:
               rows() { sql --format=tsv --execute="$1" | tail -n +2; }
               literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
             
-              until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+              until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                 echo "$said"
                 sleep 5
               done
@@ -3943,6 +4007,7 @@ spec:
               # First, because a cluster without a licence may be throttled already.
               [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
               [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+              [ "$ONLY_LICENCE" != true ] || exit 0
             
               # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
               if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -3956,9 +4021,11 @@ spec:
               fi
             
               # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
-              if [ "$CREATE_WORLD" != true ]; then
-                found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
-                [ -n "$found" ] || exit 0
+              found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+              [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+              if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                echo "No world was created. $LICENCE_CHOICES" >&2
+                exit 1
               fi
             
               sql <<END
@@ -3977,6 +4044,7 @@ spec:
             - { name: INITIALISE, value: "true" }
             - { name: CREATE_WORLD, value: "true" }
             - { name: REPLICATION_FACTOR, value: "5" }
+            - { name: ONLY_LICENCE, value: "false" }
             - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
             - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
           volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
@@ -4026,6 +4094,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - backup
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --incremental
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/planet/daily?AUTH=implicit"
@@ -4075,6 +4145,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - backup
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --keep-days=30
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/planet/daily?AUTH=implicit"
@@ -4124,6 +4196,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - backup
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --keep-days=90
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/planet/weekly?AUTH=implicit"
@@ -4173,6 +4247,8 @@ spec:
                 readOnlyRootFilesystem: true
               args:
                 - verify
+                - --if-active
+                - --gateway=http://gateway-service:8080
                 - --key-file=/key/backup-key
                 - "--from=s3://YOUR-BUCKET/planet/daily?AUTH=implicit"
               env:
@@ -4183,6 +4259,108 @@ spec:
             - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
             - { name: tmp, emptyDir: {} }
 ---
+# Source: planetary-survival/charts/platform/templates/stores/cockroachdb.yaml
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: database-licence
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+spec:
+  schedule: "10 * * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: 600
+      template:
+        metadata:
+          labels: { planetary-survival/role: ops }
+        spec:
+          serviceAccountName: ops
+          enableServiceLinks: false
+          securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
+          restartPolicy: OnFailure
+          containers:
+            - name: licence
+              image: docker.io/cockroachdb/cockroach:v25.4.14
+              imagePullPolicy: IfNotPresent
+              resources:
+                requests: { cpu: "20m", memory: 64Mi }
+                limits: { cpu: "1", memory: 512Mi }
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities: { drop: [ALL] }
+                readOnlyRootFilesystem: true
+              command:
+                - bash
+                - -c
+                - |
+                  PATH=/cockroach:$PATH
+                  # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
+                  set -euo pipefail
+                  : "${PASSWORD:?The secret database-password is empty.}"
+                  sql() { cockroach sql "$@"; }
+                  rows() { sql --format=tsv --execute="$1" | tail -n +2; }
+                  literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
+                
+                  until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                    echo "$said"
+                    sleep 5
+                  done
+                
+                  # First, because a cluster without a licence may be throttled already.
+                  [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
+                  [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                  [ "$ONLY_LICENCE" != true ] || exit 0
+                
+                  # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
+                  if [ "$REPLICATION_FACTOR" -gt 1 ]; then
+                    rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
+                      if [ "$zone" = "RANGE default" ]; then
+                        [ "$factor" -ge "$REPLICATION_FACTOR" ] || echo "ALTER $zone CONFIGURE ZONE USING num_replicas = $REPLICATION_FACTOR;"
+                      elif [[ $factor == 1 && $zone =~ ^(RANGE\ |DATABASE\ system$|TABLE\ system\.) ]]; then
+                        echo "ALTER $zone CONFIGURE ZONE USING num_replicas = 5;"
+                      fi
+                    done | sql
+                  fi
+                
+                  # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+                  found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                  [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+                  if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                    echo "No world was created. $LICENCE_CHOICES" >&2
+                    exit 1
+                  fi
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
+              env:
+                - { name: COCKROACH_CERTS_DIR, value: /trust }
+                - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
+                - { name: INITIALISE, value: "true" }
+                - { name: CREATE_WORLD, value: "false" }
+                - { name: REPLICATION_FACTOR, value: "5" }
+                - { name: ONLY_LICENCE, value: "true" }
+                - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
+                - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
+              volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
+          volumes:
+            - { name: tmp, emptyDir: {} }
+            - { name: licence, secret: { secretName: database-licence, optional: true } }
+            - name: root
+              secret:
+                secretName: root-tls
+                defaultMode: 288
+                items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: client.root.crt }, { key: tls.key, path: client.root.key }]
+---
 # Source: planetary-survival/charts/platform/templates/stores/restore.yaml
 apiVersion: batch/v1
 kind: CronJob
@@ -4191,8 +4369,7 @@ metadata:
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
   annotations:
-    planetary-survival/places: "s3://YOUR-BUCKET/planet s3://YOUR-BUCKET-IN-ANOTHER-REGION/planet"
-    planetary-survival/query: "?AUTH=implicit"
+    planetary-survival/places: "s3://YOUR-BUCKET/planet?AUTH=implicit s3://YOUR-BUCKET-IN-ANOTHER-REGION/planet?AUTH=implicit"
     planetary-survival/scaling: keda
 spec:
   suspend: true
@@ -4231,7 +4408,7 @@ spec:
                   rows() { sql --format=tsv --execute="$1" | tail -n +2; }
                   literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
                 
-                  until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                  until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                     echo "$said"
                     sleep 5
                   done
@@ -4239,6 +4416,7 @@ spec:
                   # First, because a cluster without a licence may be throttled already.
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                  [ "$ONLY_LICENCE" != true ] || exit 0
                 
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4252,9 +4430,11 @@ spec:
                   fi
                 
                   # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
-                  if [ "$CREATE_WORLD" != true ]; then
-                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
-                    [ -n "$found" ] || exit 0
+                  found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                  [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+                  if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                    echo "No world was created. $LICENCE_CHOICES" >&2
+                    exit 1
                   fi
                 
                   sql <<END
@@ -4273,6 +4453,7 @@ spec:
                 - { name: INITIALISE, value: "true" }
                 - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "5" }
+                - { name: ONLY_LICENCE, value: "false" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
               volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
@@ -4317,7 +4498,7 @@ spec:
                   rows() { sql --format=tsv --execute="$1" | tail -n +2; }
                   literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
                 
-                  until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                  until [[ $INITIALISE != true || $ONLY_LICENCE == true ]] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                     echo "$said"
                     sleep 5
                   done
@@ -4325,6 +4506,7 @@ spec:
                   # First, because a cluster without a licence may be throttled already.
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                  [ "$ONLY_LICENCE" != true ] || exit 0
                 
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
@@ -4338,9 +4520,11 @@ spec:
                   fi
                 
                   # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
-                  if [ "$CREATE_WORLD" != true ]; then
-                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
-                    [ -n "$found" ] || exit 0
+                  found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                  [[ -n $found || $CREATE_WORLD == true ]] || exit 0
+                  if [[ -z $found && -z ${LICENCE:-} && -n ${LICENCE_CHOICES:-} ]]; then
+                    echo "No world was created. $LICENCE_CHOICES" >&2
+                    exit 1
                   fi
                 
                   sql <<END
@@ -4359,6 +4543,7 @@ spec:
                 - { name: INITIALISE, value: "true" }
                 - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "5" }
+                - { name: ONLY_LICENCE, value: "false" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
               volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
@@ -4380,7 +4565,7 @@ metadata:
   name: gateway
   namespace: planetary-survival
   labels: { planetary-survival/role: gateway }
-  annotations: {"alb.ingress.kubernetes.io/ssl-policy":"ELBSecurityPolicy-TLS13-1-3-2021-06","haproxy-ingress.github.io/ssl-options-host":"ssl-min-ver TLSv1.3","nginx.ingress.kubernetes.io/ssl-ciphers":"PSK-AES256-GCM-SHA384","projectcontour.io/tls-minimum-protocol-version":"1.3"}
+  annotations: {"alb.ingress.kubernetes.io/listen-ports":"[{\"HTTP\": 80}, {\"HTTPS\": 443}]","alb.ingress.kubernetes.io/ssl-policy":"ELBSecurityPolicy-TLS13-1-3-2021-06","alb.ingress.kubernetes.io/ssl-redirect":"443","appgw.ingress.kubernetes.io/ssl-redirect":"true","haproxy-ingress.github.io/ssl-options-host":"ssl-min-ver TLSv1.3","haproxy-ingress.github.io/ssl-redirect":"true","haproxy.org/ssl-redirect":"true","ingress.cilium.io/force-https":"enabled","ingress.kubernetes.io/force-ssl-redirect":"true","kubernetes.io/ingress.allow-http":"false","nginx.ingress.kubernetes.io/force-ssl-redirect":"true","nginx.ingress.kubernetes.io/ssl-ciphers":"PSK-AES256-GCM-SHA384","projectcontour.io/tls-minimum-protocol-version":"1.3","traefik.ingress.kubernetes.io/router.tls":"true"}
 spec:
   tls:
     - secretName: gateway-tls
@@ -4644,6 +4829,99 @@ spec:
   triggers:
     - { type: cpu, metricType: Utilization, metadata: { value: "70" } }
 ---
+# Source: planetary-survival/charts/platform/templates/cluster/guard.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: planetary-survival-guard }
+spec:
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+        - { key: kubernetes.io/metadata.name, operator: In, values: ["planetary-survival","monitoring"] }
+    resourceRules:
+      - { apiGroups: [""], apiVersions: [v1], resources: [secrets], resourceNames: ["backup-store","cockroachdb-tls","internal-authority","mesh-secrets","mesh-tls","monitoring-secrets","redis-tls","root-tls"], operations: [UPDATE] }
+      - { apiGroups: [""], apiVersions: [v1], resources: [configmaps], resourceNames: [mesh-settings], operations: [UPDATE] }
+      - apiGroups: [apps, autoscaling, keda.sh]
+        apiVersions: ["*"]
+        resources: [statefulsets, horizontalpodautoscalers, scaledobjects]
+        resourceNames: [cockroachdb, mesh-coordinator]
+        operations: [UPDATE]
+  variables:
+    - expression: '["ca.crt","tls.crt","tls.key","password","mesh-secret","ticket-secret","account-keys","database-password","cache-password","backup-key","grafana-password"]'
+      name: needed
+    - expression: request.kind.kind == 'Secret'
+      name: isSecret
+    - expression: dyn(oldObject).?data.orValue({})
+      name: before
+    - expression: dyn(object).?data.orValue({})
+      name: after
+    - expression: variables.before.filter(key, variables.before[key] != null && variables.before[key]
+        != '')
+      name: filled
+    - expression: variables.filled.filter(key, !(key in variables.after) || variables.after[key]
+        == null || variables.after[key] == '')
+      name: lost
+    - expression: variables.filled.filter(key, key in variables.after && variables.after[key]
+        != variables.before[key])
+      name: changed
+    - expression: dyn(oldObject).?spec.orValue({})
+      name: was
+    - expression: dyn(object).?spec.orValue({})
+      name: is
+    - expression: dyn(oldObject).?status.orValue({})
+      name: status
+    - expression: variables.status.?readyReplicas.orValue(0)
+      name: ready
+    - expression: variables.was.?replicas.orValue(0) - variables.ready
+      name: down
+    - expression: object.metadata.?annotations[?'planetary-survival/mend'].orValue('').split(',').filter(p,
+        p.startsWith(request.name))
+      name: mended
+  validations:
+    - expression: '!variables.isSecret || !request.?options.?fieldManager.orValue('''').contains(''helm'')
+        || size(variables.changed + variables.lost) == 0'
+      message: Helm may not replace keys, so this secret is kept. Helm still applies the
+        other objects, and the next upgrade works as usual.
+    - expression: '!variables.isSecret || !variables.lost.exists(key, key in variables.needed)'
+      messageExpression: '''The mesh needs its keys, so they may not be emptied or removed:
+        '' + variables.lost.join('', '')'
+    - expression: oldObject.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue()
+        || !object.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue()
+        || size(variables.changed) == 0
+      messageExpression: '''The secret store has other keys than the mesh uses. Copy these
+        into the store: '' + variables.changed.join('', '')'
+    - expression: request.name != 'cockroachdb' || variables.is.?replicas.orValue(0) >=
+        variables.was.?replicas.orValue(0)
+      message: An update may not remove database nodes, so they are kept as they are.
+        Set platform.database.replicas to their number.
+    - expression: '!variables.lost.exists(key, key.startsWith(''Raft__Members__'')) &&
+        [''maxReplicas'', ''maxReplicaCount''].all(max, variables.is[?max].orValue(0)
+        >= variables.was[?max].orValue(0))'
+      message: An update may not remove coordinators, since any may be a Raft voter. Set
+        platform.coordinators to their number.
+    - expression: variables.ready == 0 || variables.down <= size(variables.mended) ||
+        variables.is.template == variables.was.template || variables.down == 1 && variables.status.?updatedReplicas.orValue(0)
+        == 1 && variables.status.currentRevision != variables.status.updateRevision
+      messageExpression: '''A pod of '' + request.name + '' is not ready, and this update
+        would stop another. '' + ''Wait for it, or name it in platform.mend if the update
+        mends it.'''
+---
+# Source: planetary-survival/charts/platform/templates/cluster/guard.yaml
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: { name: planetary-survival-guard }
+spec: { policyName: planetary-survival-guard, validationActions: [Deny] }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ops
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+  annotations: {"helm.sh/hook":"pre-install,pre-upgrade"}
+automountServiceAccountToken: false
+---
 # Source: planetary-survival/charts/platform/templates/tests/smoke.yaml
 apiVersion: v1
 kind: Pod
@@ -4683,10 +4961,10 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: backup-before-deployment
+  name: backup-before-deployment-701c263d
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
-  annotations: { helm.sh/hook: pre-upgrade }
+  annotations: { helm.sh/hook: pre-upgrade, helm.sh/hook-weight: "5" }
 spec:
   activeDeadlineSeconds: 10800
   backoffLimit: 2
@@ -4701,6 +4979,7 @@ spec:
         - --keep-days=7
         - --key-file=/key/backup-key
         - --to=s3://YOUR-BUCKET/planet/deployments?AUTH=implicit
+        - --if-file=/access/3017ea878ebcca50
         env:
         - name: ConnectionStrings__world
           value: Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL
@@ -4729,6 +5008,8 @@ spec:
           name: trust
         - mountPath: /tmp
           name: tmp
+        - mountPath: /access
+          name: access
       enableServiceLinks: false
       restartPolicy: Never
       securityContext:
@@ -4746,10 +5027,17 @@ spec:
           items:
           - key: backup-key
             path: backup-key
+          optional: true
           secretName: mesh-secrets
       - name: trust
         secret:
           defaultMode: 288
+          optional: true
           secretName: root-tls
       - emptyDir: {}
         name: tmp
+      - configMap:
+          name: backup-access
+          optional: true
+        name: access
+  ttlSecondsAfterFinished: 86400

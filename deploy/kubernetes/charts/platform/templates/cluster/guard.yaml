@@ -1,9 +1,6 @@
-{{- /*
-A rollback runs none of the chart's checks, so the API server refuses what would replace a key or remove database nodes. That is Helm's write in a
-rollback to a revision that has stored keys, or with --force, and the first write of External Secrets. After that one, the store decides.
-*/}}
-{{- if .Values.found.cluster }}
-{{- $name := print .Values.namespace "-guard" }}
+{{- $name := print .Values.namespace "-guard" }}{{ $needed := list "ca.crt" "tls.crt" "tls.key" "password" }}
+{{- $secrets := include "platform.secrets" . | fromYaml }}{{ range $secrets }}{{ $needed = concat $needed .generated }}{{ end }}
+{{- $names := concat (keys $secrets (include "platform.certificates" . | fromYaml)) (list "backup-store" "internal-authority") }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -11,32 +8,21 @@ metadata: { name: {{ $name }} }
 spec:
   matchConstraints:
     namespaceSelector:
-      matchExpressions: [{ key: kubernetes.io/metadata.name, operator: In, values: {{ list .Values.namespace .Values.monitoringNamespace | toJson }} }]
+      matchExpressions:
+        - { key: kubernetes.io/metadata.name, operator: In, values: {{ list .Values.namespace .Values.monitoringNamespace | toJson }} }
     resourceRules:
-      - { apiGroups: [""], apiVersions: [v1], resources: [secrets], operations: [UPDATE] }
-      - { apiGroups: [apps], apiVersions: [v1], resources: [statefulsets], resourceNames: [cockroachdb], operations: [UPDATE] }
-  matchConditions:
-    - { name: ours, expression: "request.name == 'mesh-secrets' || oldObject.metadata.?labels[?'planetary-survival/role'].hasValue()" }
-  variables:
-    - { name: byHelm, expression: "request.?options.?fieldManager.orValue('').contains('helm')" }
-    - { name: before, expression: "dyn(oldObject).?data.orValue({})" }
-    - { name: after, expression: "dyn(object).?data.orValue({})" }
-    - { name: changed, expression: "variables.before.filter(key, key in variables.after && variables.after[key] != variables.before[key])" }
-    - { name: removed, expression: "variables.before.filter(key, !(key in variables.after))" }
-  validations:
-    - expression: "!variables.byHelm || size(variables.changed + variables.removed) == 0"
-      message: >-
-        Helm may not replace keys, so this secret is kept as it is. Helm still applies the other objects, and the next upgrade works as usual.
-    - expression: "!variables.byHelm || dyn(object).?spec.?replicas.orValue(0) >= dyn(oldObject).?spec.?replicas.orValue(0)"
-      message: >-
-        Helm may not remove database nodes, so they are kept as they are. Set platform.database.replicas to their number in the next upgrade.
-    - expression: >-
-        oldObject.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue()
-        || !object.metadata.?annotations[?'reconcile.external-secrets.io/data-hash'].hasValue() || size(variables.changed) == 0
-      messageExpression: "'The secret store has other keys than the mesh uses. Copy these into the store: ' + variables.changed.join(', ')"
+      - { apiGroups: [""], apiVersions: [v1], resources: [secrets], resourceNames: {{ sortAlpha $names | toJson }}, operations: [UPDATE] }
+      - { apiGroups: [""], apiVersions: [v1], resources: [configmaps], resourceNames: [mesh-settings], operations: [UPDATE] }
+      - apiGroups: [apps, autoscaling, keda.sh]
+        apiVersions: ["*"]
+        resources: [statefulsets, horizontalpodautoscalers, scaledobjects]
+        resourceNames: [cockroachdb, mesh-coordinator]
+        operations: [UPDATE]
+  {{- $rules := .Files.Get "files/guard.yaml" | fromYaml }}
+  variables: {{- prepend $rules.variables (dict "name" "needed" "expression" (toJson $needed)) | toYaml | nindent 4 }}
+  validations: {{- toYaml $rules.validations | nindent 4 }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata: { name: {{ $name }} }
 spec: { policyName: {{ $name }}, validationActions: [Deny] }
-{{- end }}

@@ -1,20 +1,25 @@
-{{- define "platform.rights" }}
-mesh-coordinator:
-  - { apiGroups: [apps], resources: [statefulsets/scale], resourceNames: [game-server], verbs: [get, patch] }
-  - { apiGroups: [""], resources: [pods], verbs: [watch] }
-prometheus:
-  - { apiGroups: [""], resources: [pods], verbs: [list, watch] }
-kube-state-metrics:
-  - { apiGroups: [""], resources: [pods, persistentvolumeclaims], verbs: [list, watch] }
-  - { apiGroups: [apps], resources: [deployments, statefulsets], verbs: [list, watch] }
-  - { apiGroups: [batch], resources: [cronjobs], verbs: [list, watch] }
-fluent-bit:
-  - { apiGroups: [""], resources: [pods], verbs: [get] }
+{{- /* (list $ ROLE NAMESPACE RULES): gives a role rights in a namespace, or in the whole cluster if that is empty. */}}
+{{- define "platform.role" }}
+{{- $role := index . 1 }}{{ $space := index . 2 }}{{ $kind := empty $space | ternary "ClusterRole" "Role" }}
+{{- $name := empty $space | ternary (print (first .).Values.namespace "-" $role) $role }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}
+metadata: { name: {{ $name }}{{ with $space }}, namespace: {{ . }}{{ end }} }
+rules: {{- toYaml (last .) | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}Binding
+metadata: { name: {{ $name }}{{ with $space }}, namespace: {{ . }}{{ end }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: {{ $kind }}, name: {{ $name }} }
+subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" . }} }]
 {{- end }}
 {{- range $role := include "platform.roles" . | splitList " " }}
-{{- $rules := get (include "platform.rights" $ | fromYaml) $role }}
+{{- $rules := get ($.Files.Get "files/rights.yaml" | fromYaml) $role }}
 {{ include "platform.object" (list $ $role "v1/ServiceAccount") }}
-  {{- with get $.Values.accounts $role }}
+  {{- /* Argo CD runs the hook that backs up before it applies anything else. */}}
+  {{- $isHook := and (eq $role "ops") (not $.Values.found.cluster) }}
+  {{- with merge ($isHook | ternary (dict "helm.sh/hook" "pre-install,pre-upgrade") dict) (get $.Values.accounts $role | default dict) }}
   annotations: {{ toJson . }}
   {{- end }}
 automountServiceAccountToken: {{ or $rules (and (eq $role "game-server") (include "platform.readsNodes" $)) | empty | not }}
@@ -23,35 +28,14 @@ imagePullSecrets: [{{ range . }}{ name: {{ . }} }, {{ end }}]
 {{- end }}
 {{- if $rules }}
 {{- range compact (list $.Values.namespace (eq $role "prometheus" | ternary $.Values.monitoringNamespace "")) }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: { name: {{ $role }}, namespace: {{ . }} }
-rules: {{- toYaml $rules | nindent 2 }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: { name: {{ $role }}, namespace: {{ . }} }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }} }
-subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" (list $ $role) }} }]
+{{- include "platform.role" (list $ $role . $rules) }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $onNodes := dict }}
-{{- if include "platform.readsNodes" . }}{{ $_ := set $onNodes "game-server" "{ apiGroups: [''], resources: [nodes], verbs: [get] }" }}{{ end }}
+{{- if include "platform.readsNodes" . }}
+{{- include "platform.role" (list $ "game-server" "" (fromYamlArray "[{ apiGroups: [''], resources: [nodes], verbs: [get] }]")) }}
+{{- end }}
 {{- if include "platform.runs" (list $ "prometheus") }}
-{{- $_ := set $onNodes "prometheus" "{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }" }}
-{{- end }}
-{{- range $role, $rule := $onNodes }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata: { name: {{ $.Values.namespace }}-{{ $role }} }
-rules: [{{ $rule }}]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: { name: {{ $.Values.namespace }}-{{ $role }} }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $.Values.namespace }}-{{ $role }} }
-subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" (list $ $role) }} }]
+{{- $rules := fromYamlArray "[{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }]" }}
+{{- include "platform.role" (list $ "prometheus" "" $rules) }}
 {{- end }}
