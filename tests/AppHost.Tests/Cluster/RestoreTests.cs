@@ -5,7 +5,7 @@ using static PlanetarySurvival.AppHost.Tests.Cluster.ControlPlane;
 
 namespace PlanetarySurvival.AppHost.Tests.Cluster;
 
-/// <summary><c>deploy/restore</c> against Kubernetes' own API server and controllers. The test plays the kubelet, so no container runs.</summary>
+/// <summary>The scripts in <c>deploy</c> against a real API server and controllers. The test plays the kubelet, so no container runs.</summary>
 [Trait("Tier", "2")]
 public sealed class RestoreTests : IAsyncDisposable
 {
@@ -16,6 +16,7 @@ public sealed class RestoreTests : IAsyncDisposable
     private readonly ControlPlane _plane = new();
     private readonly string _folder = Directory.CreateTempSubdirectory("planetary-restore-").FullName;
     private readonly List<V1Pod> _restores = [];
+    private string _script = "restore";
     private bool _hasKeda;
 
     [Fact]
@@ -33,6 +34,11 @@ public sealed class RestoreTests : IAsyncDisposable
         await RunAsync(0, "Failed", "--yes", "--stop");
         Assert.Equal((0, 0, 0), await ReplicasAsync());
         Assert.Equal(2, _restores.Count);
+
+        _script = "takeover";
+        Assert.Contains("log of job/takeover-", await RunAsync(1, "Failed", "--check"));
+        await RunAsync(0, "Succeeded", "--force");
+        Assert.Equal(["--by=ada_b", "--force"], _restores[3].Spec.Containers[0].Args.TakeLast(2));
     }
 
     [Fact]
@@ -89,8 +95,8 @@ public sealed class RestoreTests : IAsyncDisposable
     }
 
     private ChildProcess Start(params string[] arguments) => ChildProcess.Start(
-        _folder, [Path.Combine(Chart, "..", "restore"), .. arguments],
-        [new("KUBECONFIG", _plane.AdminAccess), new("PATH", $"{_folder}:{Environment.GetEnvironmentVariable("PATH")}")]);
+        _folder, [Path.Combine(Chart, "..", _script), .. arguments],
+        [new("KUBECONFIG", _plane.AdminAccess), new("USER", "ada b"), new("PATH", $"{_folder}:{Environment.GetEnvironmentVariable("PATH")}")]);
 
     private async Task<string> RunAsync(int exitCode, string phase, params string[] arguments)
     {
@@ -110,7 +116,8 @@ public sealed class RestoreTests : IAsyncDisposable
             foreach (var pod in pods.Where(pod => pod.Status.Phase is "Pending" or "Running"))
             {
                 var job = pod.GetLabel("job-name");
-                if (job is "restore" && pod.Status.Phase == "Pending")
+                var isOfScript = job is "restore" || job?.StartsWith("takeover-", StringComparison.Ordinal) == true;
+                if (isOfScript && pod.Status.Phase == "Pending")
                 {
                     Assert.DoesNotContain(pods, other => Roles.Contains(other.GetLabel("planetary-survival/role")));
                     Assert.Null((await _plane.Client.BatchV1.ReadNamespacedJobAsync(job, Namespace)).Metadata.OwnerReferences);
@@ -119,7 +126,7 @@ public sealed class RestoreTests : IAsyncDisposable
                     _restores.Add(pod);
                 }
 
-                var next = job switch { "restore" => phase, "restore-list" => "Succeeded", _ => "Running" };
+                var next = isOfScript ? phase : job is "restore-list" ? "Succeeded" : "Running";
                 if (next != pod.Status.Phase)
                     await TellAsync(pod, next);
             }

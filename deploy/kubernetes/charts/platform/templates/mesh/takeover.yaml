@@ -1,18 +1,8 @@
 {{- /* The template of the jobs that deploy/takeover creates. Every cluster has it, because each one may become a standby. */}}
-{{- $ops := include "platform.ops" (list $ "takeover --to" list "") | fromYamlArray | first }}
+{{- $job := include "platform.opsJob" (list $ "takeover --to" list "") | fromYaml }}{{ $ops := first $job.template.spec.containers }}
 {{- $secret := dict "name" "PLANETARY_SECRET" "valueFrom" (dict "secretKeyRef" (dict "name" "mesh-secrets" "key" "mesh-secret")) }}
-{{- $arguments := list "takeover" "--coordinator=http://mesh-coordinator:8080" "--gateway=http://gateway-service:8080" }}
+{{- $_ := set $ops "args" (list "takeover" "--coordinator=http://mesh-coordinator:8080" "--gateway=http://gateway-service:8080") }}
+{{- $_ := set $ops "env" (append $ops.env $secret) }}
+{{- $_ := mergeOverwrite $job (dict "backoffLimit" 0 "activeDeadlineSeconds" 900 "ttlSecondsAfterFinished" 604800) }}
 {{ include "platform.object" (list $ "ops" "batch/v1/CronJob" "takeover") }}
-spec:
-  suspend: true
-  schedule: "0 0 31 2 *"
-  jobTemplate:
-    spec:
-      backoffLimit: 0
-      activeDeadlineSeconds: 900
-      ttlSecondsAfterFinished: 604800
-      template:
-        {{- include "platform.pod" (list $ "ops") | nindent 8 }}
-          restartPolicy: Never
-          containers: [{{ merge (dict "args" $arguments "env" (append $ops.env $secret)) $ops | toJson }}]
-          volumes: {{- include "platform.opsVolumes" $ | nindent 12 }}
+spec: {{- dict "suspend" true "schedule" "0 0 31 2 *" "jobTemplate" (dict "spec" $job) | toYaml | nindent 2 }}
