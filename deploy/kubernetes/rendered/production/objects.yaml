@@ -1885,11 +1885,18 @@ data:
               summary: "No metrics are received from {{ with $labels.instance }}{{ . }}{{ else }}any {{ $labels.job }}{{ end }}."
   
           - alert: NoLeader
-            expr: (sum(coordinator_is_leader) or vector(0)) == 0
+            expr: (sum(coordinator_is_leader) or vector(0)) == 0 unless max(coordinator_standby) == 1
             for: 30s
             labels: { severity: critical }
             annotations:
               summary: "The coordinators have no leader: regions cannot fail over."
+  
+          # Only a standby cluster can report the loss of the cluster that has the world.
+          - alert: ActiveMeshSilent
+            expr: max(coordinator_active_mesh_silent_seconds) > 60
+            labels: { severity: critical }
+            annotations:
+              summary: "The active mesh has not written to the database for {{ $value | humanizeDuration }}. This standby can take over."
   
           - alert: DatabaseAway
             expr: health_check_status{check="database"} < 2
@@ -2187,7 +2194,7 @@ data:
               min by (namespace, job, instance) (capacity_available{job="cockroachdb"} and capacity{job="cockroachdb"} > 0)
                 or min by (namespace, instance) (label_replace(
                   kubelet_volume_stats_available_bytes{
-                    persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+                    persistentvolumeclaim=~"data-(backup-store|redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
                   "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
   
           - record: data_volume_size_bytes
@@ -2195,7 +2202,7 @@ data:
               min by (namespace, job, instance) (capacity{job="cockroachdb"} > 0)
                 or min by (namespace, instance) (label_replace(
                   kubelet_volume_stats_capacity_bytes{
-                    persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+                    persistentvolumeclaim=~"data-(backup-store|redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
                   "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
 ---
 # Source: planetary-survival/charts/platform/templates/stores/backups.yaml
@@ -3128,7 +3135,7 @@ spec:
           readinessProbe:
             failureThreshold: 4
             httpGet:
-              path: "/ready"
+              path: "/ready-or-standby"
               port: 8080
               scheme: "HTTP"
             initialDelaySeconds: 5
@@ -3355,7 +3362,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "79b404fd2d8bae06c94cca8956b9f7ceaf16e270f7f4978d5e57d88b364e2563" }
+      annotations: { planetary-survival/settings: "1957dc9c8bdd56aa5f4d6382eddf992a54c48d07bb39600bf1a7128ef7af098f" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false
@@ -3668,7 +3675,7 @@ spec:
           readinessProbe:
             failureThreshold: 3
             httpGet:
-              path: "/ready"
+              path: "/ready-or-standby"
               port: 8080
               scheme: "HTTP"
             initialDelaySeconds: 5
@@ -3867,7 +3874,7 @@ spec:
           readinessProbe:
             failureThreshold: 3
             httpGet:
-              path: "/ready"
+              path: "/ready-or-standby"
               port: 8080
               scheme: "HTTP"
             initialDelaySeconds: 5
@@ -4056,6 +4063,89 @@ spec:
             secretName: root-tls
             defaultMode: 288
             items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: client.root.crt }, { key: tls.key, path: client.root.key }]
+---
+# Source: planetary-survival/charts/platform/templates/mesh/takeover.yaml
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: takeover
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+spec:
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: 900
+      backoffLimit: 0
+      template:
+        metadata:
+          labels:
+            planetary-survival/role: ops
+        spec:
+          containers:
+          - args:
+            - takeover
+            - --coordinator=http://mesh-coordinator:8080
+            - --gateway=http://gateway-service:8080
+            env:
+            - name: ConnectionStrings__world
+              value: Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL
+                Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL
+                Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable
+            - name: PLANETARY_SECRET
+              valueFrom:
+                secretKeyRef:
+                  key: mesh-secret
+                  name: mesh-secrets
+            image: ops:latest
+            imagePullPolicy: IfNotPresent
+            name: ops
+            resources:
+              limits:
+                cpu: "1"
+                memory: 512Mi
+              requests:
+                cpu: 20m
+                memory: 64Mi
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+            volumeMounts:
+            - mountPath: /key
+              name: key
+            - mountPath: /trust
+              name: trust
+            - mountPath: /tmp
+              name: tmp
+          enableServiceLinks: false
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 1000
+            fsGroupChangePolicy: OnRootMismatch
+            runAsGroup: 1000
+            runAsNonRoot: true
+            runAsUser: 1000
+            seccompProfile:
+              type: RuntimeDefault
+          serviceAccountName: ops
+          volumes:
+          - name: key
+            secret:
+              items:
+              - key: backup-key
+                path: backup-key
+              secretName: mesh-secrets
+          - name: trust
+            secret:
+              defaultMode: 288
+              secretName: root-tls
+          - emptyDir: {}
+            name: tmp
+      ttlSecondsAfterFinished: 604800
+  schedule: 0 0 31 2 *
+  suspend: true
 ---
 # Source: planetary-survival/charts/platform/templates/stores/backups.yaml
 apiVersion: batch/v1

@@ -128,7 +128,7 @@ spec:
           readinessProbe:
             failureThreshold: 3
             httpGet:
-              path: "/ready"
+              path: "/ready-or-standby"
               port: 8080
               scheme: "HTTP"
             initialDelaySeconds: 5

@@ -115,7 +115,7 @@ spec:
           readinessProbe:
             failureThreshold: 4
             httpGet:
-              path: "/ready"
+              path: "/ready-or-standby"
               port: 8080
               scheme: "HTTP"
             initialDelaySeconds: 5

@@ -99,7 +99,7 @@ spec:
           readinessProbe:
             failureThreshold: 3
             httpGet:
-              path: "/ready"
+              path: "/ready-or-standby"
               port: 8080
               scheme: "HTTP"
             initialDelaySeconds: 5
