@@ -18,7 +18,8 @@ internal static class GatewayProbe
                 : checks.Contains($"{HealthSetup.ActiveCheck}: Unhealthy") ? GatewayState.Standby
                 : GatewayState.NotReady;
         }
-        catch (Exception problem) when (problem is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
+        catch (Exception problem) when (problem is HttpRequestException or OperationCanceledException &&
+            !cancellation.IsCancellationRequested)
         {
             return GatewayState.NotReady;
         }

@@ -148,7 +148,7 @@ internal partial class ServerNode(
         }
     }
 
-    /// <summary>Rule L9. All that this process holds is of a world that has gone on elsewhere, and its players must find that one.</summary>
+    /// <summary>Rule L9. The world has gone on in another mesh, so this process holds only stale state, and exits.</summary>
     private void StandDown()
     {
         if (!IsRegistered)

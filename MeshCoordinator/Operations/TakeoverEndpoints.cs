@@ -20,7 +20,8 @@ internal static partial class TakeoverEndpoints
     }
 
     private static async Task<Results<Ok<TakeoverAnswer>, ProblemHttpResult>> TakeOverAsync(
-        string by, Standby standby, TakeoverStore store, IHostApplicationLifetime program, ILogger<TakeoverStore> logger, bool force = false)
+        string by, Standby standby, TakeoverStore store, IHostApplicationLifetime program, ILogger<TakeoverStore> logger,
+        bool force = false)
     {
         if (Problems.NoName(by) is { } problem)
             return problem;

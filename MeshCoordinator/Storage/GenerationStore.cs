@@ -44,7 +44,7 @@ internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger
 
     private static partial class Log
     {
-        [LoggerMessage(3200, LogLevel.Warning, "Cannot read from the database which mesh is active, so none can be bootstrapped: {Problem}")]
+        [LoggerMessage(3200, LogLevel.Warning, "Cannot read from the database which mesh is active, so none is bootstrapped: {Problem}")]
         public static partial void Unreachable(ILogger logger, string problem);
     }
 }

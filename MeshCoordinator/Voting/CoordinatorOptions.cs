@@ -15,6 +15,6 @@ internal sealed class CoordinatorOptions
     [MinLength(1)]
     public string[] Coordinators { get; set; } = [];
 
-    /// <summary>Whether this cluster waits for a takeover, even if no other mesh runs. It has no effect once the cluster has the world.</summary>
+    /// <summary>Whether this cluster waits for a takeover, even if no other mesh runs. No effect once it has the world.</summary>
     public bool Standby { get; set; }
 }

@@ -168,7 +168,7 @@ internal sealed partial class Entrance(
         [LoggerMessage(3261, LogLevel.Information, "Bootstrapping generation {Generation} of the mesh: no majority of the coordinators has a Raft log.")]
         public static partial void Founds(ILogger logger, ulong generation);
 
-        [LoggerMessage(3263, LogLevel.Warning, "This cluster is a standby: the world belongs to another mesh. 'ops takeover' moves it here.")]
+        [LoggerMessage(3263, LogLevel.Warning, "This cluster is a standby: another mesh has the world. 'ops takeover' moves it here.")]
         public static partial void StandsBy(ILogger logger);
     }
 }

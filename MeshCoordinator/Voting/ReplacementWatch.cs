@@ -16,7 +16,8 @@ internal sealed partial class ReplacementWatch(
         do
         {
             var footing = folder.Read();
-            if (footing.Life == Guid.Empty || await generations.ReadAsync(stoppingToken) is not { } active || !active.Replaces(footing.Group))
+            if (footing.Life == Guid.Empty || await generations.ReadAsync(stoppingToken) is not { } active ||
+                !active.Replaces(footing.Group))
                 continue;
 
             folder.StandDown(footing.Group);

@@ -74,7 +74,7 @@ internal sealed class BucketPlace : BackupPlace
     private async Task<AmazonS3Client> ConnectAsync(CancellationToken cancellation) =>
         _client ??= ClientIn(_query["AWS_REGION"] ?? await FindRegionAsync(cancellation));
 
-    /// <summary>S3 names a bucket's region to anybody, also with a refusal. The SDK does not follow its redirect. Null if it names none.</summary>
+    /// <summary>S3 names a bucket's region also with a refusal. The SDK does not follow its redirect. Null if it names none.</summary>
     private async Task<string?> FindRegionAsync(CancellationToken cancellation)
     {
         using var local = ClientIn(region: null);

@@ -54,7 +54,8 @@ internal static class TakeoverCommand
                     ? $"This standby can take over, with {state.Servers} game servers. " +
                         $"The active mesh is {(state.IsActiveMeshSilent ? "silent" : "running")}."
                     : throw new CommandException(
-                        ExitCode.Refused, state.IsStandby ? "No game server of this standby is running." : "This cluster is not a standby."));
+                        ExitCode.Refused,
+                        state.IsStandby ? "No game server of this standby is running." : "This cluster is not a standby."));
                 return;
             }
 
@@ -96,7 +97,7 @@ internal static class TakeoverCommand
         while (await AwaitedAsync(coordinator, parsed, cancellation) is { } awaited)
         {
             if (clock.Elapsed > OpeningTimeMax)
-                throw new CommandException(ExitCode.Refused, $"Players cannot log in yet: {awaited}. See 'ops map', then repeat this command.");
+                throw new CommandException(ExitCode.Refused, $"Players cannot log in yet: {awaited}. See 'ops map', then try again.");
             await Task.Delay(Interval, cancellation);
         }
 

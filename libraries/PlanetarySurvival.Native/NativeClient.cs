@@ -60,7 +60,8 @@ internal sealed partial class NativeClient : IDisposable
         var isHostHttp = _options.HasFlag(Option.HostHttp);
         SodiumCryptography.Install();
         Http = new HostHttp(_events);
-        Account = new NativeAccount(GatewayClient.CreateWithPlainHttp(address, isHostHttp ? Http : CreateHandler(address)), _events, EndPlay);
+        var client = GatewayClient.CreateWithPlainHttp(address, isHostHttp ? Http : CreateHandler(address));
+        Account = new NativeAccount(client, _events, EndPlay);
         Meshes = new NativeMeshes(_events, _axes, _options.HasFlag(Option.Counterclockwise));
     }
 

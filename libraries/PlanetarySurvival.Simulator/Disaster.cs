@@ -33,7 +33,8 @@ internal static class Disasters
                 Disaster.RestoreAfterSplit => storm.RestoreAfterSplit,
                 Disaster.CloudRegionLost => () => run.Time.After(run.Time.Between(0, 4 * Timeline.Second), storm.LoseCloudRegion),
                 Disaster.ReplacedMeshReturns => () => run.Time.After(run.Time.Between(0, 4 * Timeline.Second), () => run.TakeOver(
-                    returnsAfter: run.Time.Between(0, 3 * Timeline.Second), cutOffFor: seed % 2 * run.Time.Between(0, 4 * Timeline.Second))),
+                    returnsAfter: run.Time.Between(0, 3 * Timeline.Second),
+                    cutOffFor: seed % 2 * run.Time.Between(0, 4 * Timeline.Second))),
                 _ => () => storm.Mix(2 * Timeline.Second, storm.SlowDatabase, storm.LoseDatabase),
             };
             begin();

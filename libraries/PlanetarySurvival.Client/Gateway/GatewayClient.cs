@@ -32,7 +32,7 @@ public sealed partial class GatewayClient : IDisposable
     private readonly HttpClient _contentHttp;
 
     /// <summary>Creates a client for the gateway at an address such as <c>http://127.0.0.1:8080</c>.</summary>
-    /// <param name="address">An https address, or an http address on this machine or a private network. Its path is kept as a prefix.</param>
+    /// <param name="address">An https address, or an http one on this machine or a private network. Its path is kept as a prefix.</param>
     /// <param name="handler">The HTTP handler; by default a pooled <see cref="SocketsHttpHandler"/>.</param>
     public GatewayClient(Uri address, HttpMessageHandler? handler = null) : this(address, handler, allowsPlainHttp: false)
     {

@@ -7,11 +7,15 @@ internal static class PlainHttp
 {
     // Loopback, RFC 1918, link-local, shared address space (which VPNs such as Tailscale use), and their IPv6 counterparts.
     private static readonly IPNetwork[] PrivateNetworks = Array.ConvertAll(
-        ["127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "169.254.0.0/16", "100.64.0.0/10", "::1/128", "fc00::/7", "fe80::/10"],
+        [
+            "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "169.254.0.0/16", "100.64.0.0/10",
+            "::1/128", "fc00::/7", "fe80::/10",
+        ],
         (string network) => IPNetwork.Parse(network));
 
     // No public DNS server resolves these.
-    private static readonly string[] PrivateDomains = [".localhost", ".local", ".internal", ".lan", ".home.arpa", ".svc", ".test", ".invalid"];
+    private static readonly string[] PrivateDomains =
+        [".localhost", ".local", ".internal", ".lan", ".home.arpa", ".svc", ".test", ".invalid"];
 
     public static bool IsPublic(Uri address) => address.Scheme == Uri.UriSchemeHttp && !IsPrivate(address.IdnHost.TrimEnd('.'));
 

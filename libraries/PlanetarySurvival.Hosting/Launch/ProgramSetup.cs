@@ -75,8 +75,8 @@ internal static class ProgramSetup
             : program
                 .WithHttpProbe(ProbeType.Liveness, "/health", initialDelaySeconds: 10, periodSeconds: 30, timeoutSeconds: 5, endpointName: "http")
                 .WithHttpProbe(
-                    ProbeType.Readiness, ReadyPath, periodSeconds: isFrontDoor ? 2 : 10, timeoutSeconds: 5, failureThreshold: isFrontDoor ? 4 : 3,
-                    endpointName: "http");
+                    ProbeType.Readiness, ReadyPath, periodSeconds: isFrontDoor ? 2 : 10, timeoutSeconds: 5,
+                    failureThreshold: isFrontDoor ? 4 : 3, endpointName: "http");
 
     public static IResourceBuilder<ProjectResource> WithHttp(
         this IResourceBuilder<ProjectResource> program, int port, string name = "http", string? env = "Endpoints__Http") =>

@@ -335,23 +335,6 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: ops-keys
-  namespace: planetary-survival
-  labels: { planetary-survival/role: ops-keys }
-spec:
-  podSelector: { matchLabels: { planetary-survival/role: ops-keys } }
-  policyTypes: [Ingress, Egress]
-  ingress: []
-  egress:
-    - ports:
-        - { port: 443, protocol: TCP }
-        - { port: 6443, protocol: TCP }
-        - { port: 8443, protocol: TCP }
----
-# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
   name: cockroachdb
   namespace: planetary-survival
   labels: { planetary-survival/role: cockroachdb }

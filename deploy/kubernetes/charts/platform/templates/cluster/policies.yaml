@@ -56,7 +56,8 @@ spec:
 {{- end }}
 {{- /* Each policy selects one role, and so denies all else to its pods. Other pods in the namespaces are not affected. */}}
 {{- $flows := (tpl (.Files.Get "files/flows.yaml") . | fromYaml).flows }}
-{{- range $role := include "platform.roles" . | splitList " " }}
+{{- $makesKeys := or (has "helm" (list .Values.secrets.provider .Values.certificates.provider)) (include "platform.storesBackups" .) }}
+{{- range $role := without (include "platform.roles" . | splitList " ") (empty $makesKeys | ternary "ops-keys" "") }}
 {{ include "platform.object" (list $ $role "networking.k8s.io/v1/NetworkPolicy") }}
 spec:
   podSelector: { matchLabels: {{ include "platform.label" $role }} }
