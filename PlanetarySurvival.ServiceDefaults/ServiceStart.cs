@@ -20,7 +20,8 @@ public static class ServiceStart
             var app = build();
 
             // The host validates too, but logs a stack trace.
-            app.Services.GetService<IStartupValidator>()?.Validate();
+            foreach (var validator in app.Services.GetServices<IAsyncStartupValidator>())
+                await validator.ValidateAsync();
             await app.StartAsync();
             return app;
         }

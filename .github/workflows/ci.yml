@@ -15,6 +15,7 @@ concurrency:
 env:
   DOTNET_CLI_TELEMETRY_OPTOUT: 1
   TESTINGPLATFORM_TELEMETRY_OPTOUT: 1
+  ASPIRE_CLI_TELEMETRY_OPTOUT: 1
 
 defaults:
   run:
@@ -29,6 +30,8 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
+      - uses: actions/setup-node@v6
+        with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
       - run: sudo bash .ci/install-packages
@@ -81,6 +84,8 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
+      - uses: actions/setup-node@v6
+        with: { node-version: 26 }
       - run: dotnet test PlanetarySurvival.sln
 
       - name: Start the AppHost

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Net.Http.Json;
 using System.Text.Json.Serialization;
 using PlanetarySurvival.Storage;
 using Spectre.Console;

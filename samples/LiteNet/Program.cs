@@ -1,7 +1,6 @@
 // Logs in, runs over borders until another server has the player, and leaves. It uses LiteNetLib instead of the SDK.
 // dotnet run --project samples/LiteNet http://127.0.0.1:8080
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using LiteNetLib;
 using LiteNetLib.Layers;

@@ -8,7 +8,7 @@ internal static class Checkout
 
     /// <summary>The executable of a project, built in Release.</summary>
     public static string ProgramOf(string checkout, string project) =>
-        Path.GetFullPath(Path.Combine(checkout, project, "bin/Release/net10.0", Path.GetFileName(project)));
+        Path.GetFullPath(Path.Combine(checkout, project, "bin/Release/net11.0", Path.GetFileName(project)));
 
     /// <summary>Says what to build if one of the projects is not built.</summary>
     public static bool HasBuilt(string checkout, IEnumerable<string> projects)

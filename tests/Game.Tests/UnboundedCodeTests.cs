@@ -76,7 +76,7 @@ public sealed class UnboundedCodeTests : IDisposable
         await File.WriteAllTextAsync(Path.Combine(_folder, "Rules.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
               </PropertyGroup>

@@ -14,8 +14,7 @@ internal static class StudioProjects
                 $"{(await mesh.PutAsJsonAsync("/v1/admin/players/grace/mail/order-1", new { items = new { wool = 3 } })).StatusCode}");
             app.Run();
             """);
-        Write("Studio/Studio.csproj", Read("AppHost/AppHost.csproj")
-            .Replace("</ItemGroup>", """<ProjectReference Include="../Shop/Shop.csproj" /></ItemGroup>"""));
+        Write("Studio/Studio.csproj", Read("AppHost/AppHost.csproj"));
         Write("Studio/AppHost.cs", """
             using PlanetarySurvival.Hosting;
 
@@ -23,7 +22,7 @@ internal static class StudioProjects
             {
                 var publisher = DistributedApplication.CreateBuilder(MeshCommandLine.Parse(args));
                 var published = publisher.AddPlanetaryMesh<Projects.Server, Projects.Coordinator, Projects.Gateway>("planetary-survival");
-                publisher.AddProject<Projects.Shop>("shop").WithReference(published.Resource.Gateway);
+                publisher.AddDotnetProject("shop", "../Shop/Shop.csproj").WithReference(published.Resource.Gateway);
                 return await MeshCommandLine.RunAsync(publisher);
             }
 
@@ -31,8 +30,8 @@ internal static class StudioProjects
             var sql = builder.AddConnectionString("sql");
             var mesh = builder.AddPlanetaryMesh<Projects.Server, Projects.Coordinator, Projects.Gateway>("mesh", database: sql);
             mesh.WithPlay<Projects.Play>().WithReload();
-            builder.AddProject<Projects.Shop>("shop").WithHttpEndpoint(int.Parse(builder.Configuration["shop-port"]!))
-                .WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
+            builder.AddDotnetProject("shop", "../Shop/Shop.csproj")
+                .WithHttpEndpoint(int.Parse(builder.Configuration["shop-port"]!)).WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
             builder.Build().Run();
             return 0;
             """);

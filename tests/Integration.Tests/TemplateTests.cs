@@ -57,7 +57,7 @@ public sealed partial class TemplateTests : IDisposable
 
         await PlayAsync(browser);
         Assert.False(Directory.Exists(Path.Combine(Game, ".data", "world")), "The mesh has started a database of its own.");
-        var rules = await File.ReadAllBytesAsync(Path.Combine(Game, "Server/bin/Debug/net10.0/Game.Rules.dll"));
+        var rules = await File.ReadAllBytesAsync(Path.Combine(Game, "Server/bin/Debug/net11.0/Game.Rules.dll"));
         Assert.True(rules.AsSpan().IndexOf("HandlerGuard"u8) > 0, "The game's handlers have no guards.");
 
         // The reload has built the rules, and no other reference has changed.
@@ -75,7 +75,7 @@ public sealed partial class TemplateTests : IDisposable
         _feed.Dispose();
     }
 
-    private static string[] Run(string project) => ["dotnet", $"{project}/bin/Debug/net10.0/Game.{project}.dll"];
+    private static string[] Run(string project) => ["dotnet", $"{project}/bin/Debug/net11.0/Game.{project}.dll"];
 
     private static ILocator Perform(IPage page, string action) => page.Locator("#actions p", new() { HasText = action }).Locator("button");
 

@@ -58,7 +58,7 @@ aspire_deploy() {
     --Deploy:TimeoutMinutes=10)
 }
 
-play_template() { SSL_CERT_FILE=$work/pki/ca.crt dotnet "$game/Client/bin/Debug/net10.0/Game.Client.dll" "$gateway"; }
+play_template() { SSL_CERT_FILE=$work/pki/ca.crt dotnet "$game/Client/bin/Debug/net11.0/Game.Client.dll" "$gateway"; }
 
 # The bots play through a command, if one is given.
 cross_borders() {

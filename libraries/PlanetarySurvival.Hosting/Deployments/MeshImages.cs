@@ -51,15 +51,15 @@ internal static class MeshImages
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
                 <OutputType>Exe</OutputType>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <InvariantGlobalization>true</InvariantGlobalization>
-                <ContainerFamily>noble-chiseled</ContainerFamily>
+                <ContainerFamily>resolute-chiseled</ContainerFamily>
                 <ContainerUser>1000</ContainerUser>
               </PropertyGroup>
               <ItemGroup>
                 <FrameworkReference Include="Microsoft.AspNetCore.App" />
                 <PackageDownload Include="PlanetarySurvival.Ops" Version="[{version}]" />
-                <Reference Include="$(NuGetPackageRoot)/planetarysurvival.ops/{version}/tools/net10.0/any/*.dll" />
+                <Reference Include="$(NuGetPackageRoot)/planetarysurvival.ops/{version}/tools/net11.0/any/*.dll" />
               </ItemGroup>
             </Project>
             """);

@@ -19,11 +19,13 @@ internal static class ProgramSetup
     public static IResourceBuilder<ProjectResource> AddProgram<TProject>(
         this IDistributedApplicationBuilder builder, string name) where TProject : IProjectMetadata, new()
     {
+#pragma warning disable CS0618 // The mesh's API returns ProjectResource, and the resource of AddDotnetProject is none.
         var program = builder.AddProject<TProject>(name, options =>
         {
             options.ExcludeLaunchProfile = true;
             options.ExcludeKestrelEndpoints = true;
         });
+#pragma warning restore CS0618
 
         // First, so that the names, ports and secrets of the graph win. Settings in the environment are inherited anyway.
         if (builder.ExecutionContext.IsRunMode)

@@ -26,7 +26,7 @@ public static class SharedCacheSetup
                 // The password is set separately, because a connection string cannot hold one with a comma.
                 var address = ConnectionSetting.Parse(Name, text, CacheAddress.Parse);
                 (password, address.Password) = (address.Password, null);
-                settings.ConnectionString = address.ToString();
+                settings.ConnectionString = address.ToString(includePassword: true);
             }
 
             // Replaces Aspire's check, which fails readiness. Everything in Redis can be rebuilt, so losing it only degrades a program.

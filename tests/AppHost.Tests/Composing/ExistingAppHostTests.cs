@@ -13,7 +13,7 @@ public sealed class ExistingAppHostTests
         IResource[] theirs =
         [
             builder.AddPostgres("postgres").Resource, builder.AddRedis("cache").Resource,
-            builder.AddProject<Projects.Play>("gateway").Resource,
+            builder.AddReferencedProject<Projects.Play>("gateway").Resource,
         ];
 
         var mesh = builder.AddMesh().Resource;

@@ -25,4 +25,9 @@ internal static class StudioHost
         this IDistributedApplicationBuilder builder, IResourceBuilder<IResourceWithConnectionString>? database = null,
         IResourceBuilder<IResourceWithConnectionString>? cache = null) =>
         builder.AddPlanetaryMesh<Projects.GameServer, Projects.MeshCoordinator, Projects.Gateway>("mesh", database, cache);
+
+#pragma warning disable CS0618 // Existing AppHosts add their services this way.
+    public static IResourceBuilder<ProjectResource> AddReferencedProject<TProject>(this IDistributedApplicationBuilder builder, string name)
+        where TProject : IProjectMetadata, new() => builder.AddProject<TProject>(name);
+#pragma warning restore CS0618
 }

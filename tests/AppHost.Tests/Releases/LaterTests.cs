@@ -119,7 +119,7 @@ public sealed class LaterTests(HelmCluster cluster)
         var builder = StudioHost.Create("--operation=publish", $"--output-path={folder}");
         var mesh = builder.AddMesh();
         mesh.Resource.Gateway.WithEnvironment("Steam__ApiKey", builder.AddParameter("steam", secret: true));
-        builder.AddProject<Projects.Play>("shop").WithReference(mesh);
+        builder.AddReferencedProject<Projects.Play>("shop").WithReference(mesh);
         await MeshCommandLine.RunAsync(builder);
         return Path.Combine(folder, "mesh");
     }

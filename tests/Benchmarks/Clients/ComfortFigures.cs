@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net.Http.Json;
 using PlanetarySurvival.Client.Tests.Meshes;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Integration.Tests.Crashes;

@@ -31,7 +31,7 @@ public sealed class PackageTests : IDisposable
         var (client, contracts) = (Check(Client, [Game, World, "LiteNetLib"]), Check(Contracts, []));
         Check(Game, [World]);
         Check(World, [Contracts]);
-        WriteProject("Game", "net8.0;net10.0", client, FirstBlock(client, "csharp"));
+        WriteProject("Game", "net8.0;net11.0", client, FirstBlock(client, "csharp"));
         WriteProject("Bare", "net8.0", contracts, $"Console.WriteLine(new {Contracts}.Players.PlayerId(1));");
         foreach (var file in Directory.GetFiles(SourceRoot.Find("samples", "Godot")))
             File.Copy(file, Path.Combine(Godot, Path.GetFileName(file)));
@@ -41,7 +41,7 @@ public sealed class PackageTests : IDisposable
 
         await Dotnet.RunAsync(_folder, "build", $"-p:SdkVersion={_feed.Version}", "-warnaserror");
 
-        Assert.All(["Game/bin/Debug/net8.0", "Game/bin/Debug/net10.0", "Godot/.godot/mono/temp/bin/Debug"], output =>
+        Assert.All(["Game/bin/Debug/net8.0", "Game/bin/Debug/net11.0", "Godot/.godot/mono/temp/bin/Debug"], output =>
             Assert.Equal(Sdk.Order(), SdkAssemblies(output)));
         Assert.Equal([Contracts], SdkAssemblies("Bare/bin/Debug/net8.0"));
     }
@@ -56,7 +56,7 @@ public sealed class PackageTests : IDisposable
     private string Check(string package, string[] dependencies)
     {
         using var archive = ZipFile.OpenRead(Path.Combine(_feed.Folder, $"{package}.{_feed.Version}.nupkg"));
-        Assert.All(["net8.0", "net10.0"], framework => Assert.NotNull(archive.GetEntry($"lib/{framework}/{package}.xml")));
+        Assert.All(["net8.0", "net11.0"], framework => Assert.NotNull(archive.GetEntry($"lib/{framework}/{package}.xml")));
 
         var specification = XDocument.Parse(Read($"{package}.nuspec")).Descendants().ToLookup(element => element.Name.LocalName);
         var versions = specification["dependency"].ToLookup(element => element.Attribute("id")!.Value, element => element.Attribute("version")!.Value);

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -10,7 +9,7 @@ namespace PlanetarySurvival.Gateway.Tests.SignIn;
 /// <summary>npm's <c>oidc-provider</c>, with the clients "game" and "other-game". Each start has a new signing key.</summary>
 internal sealed class OidcServer : IAsyncDisposable
 {
-    private const string Package = "oidc-provider@9.16.1";
+    private const string Package = "oidc-provider@9.17.0";
 
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, Package);
     private static readonly Lazy<Task> Installed = new(InstallAsync);

@@ -1,5 +1,4 @@
 using System.Data;
-using System.Net.Http.Json;
 using System.Net.Sockets;
 using Npgsql;
 using PlanetarySurvival.Bots.Reports;

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Net;
-using System.Net.Http.Json;
 using System.Numerics;
 using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Client;

@@ -49,7 +49,8 @@ public sealed class AddressTests
     [InlineData("valkeys://[::1]?connectTimeout=100", "[::1]:6379,ssl=true,connectTimeout=100")]
     [InlineData("a:1, b:2,serviceName=main\r\n", "a:1,b:2,serviceName=main")]
     public void A_Redis_address_is_read(string text, string expected) =>
-        Assert.Equal(ConfigurationOptions.Parse(expected).ToString(), CacheAddress.Parse(text).ToString());
+        Assert.Equal(
+            ConfigurationOptions.Parse(expected).ToString(includePassword: true), CacheAddress.Parse(text).ToString(includePassword: true));
 
     [Theory]
     [InlineData("http://:hunter2@cache", "the scheme http")]

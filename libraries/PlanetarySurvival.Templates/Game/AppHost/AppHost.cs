@@ -16,6 +16,6 @@ mesh.WithMonitoring();
 mesh.WithPlay<Projects.Play>().WithReload();
 
 // A service of your own gets MESH_URI and MESH_APIKEY, and is deployed with the mesh:
-// builder.AddProject<Projects.Shop>("shop").WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
+// builder.AddDotnetProject("shop", "../Shop/Shop.csproj").WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
 
 return await MeshCommandLine.RunAsync(builder);
