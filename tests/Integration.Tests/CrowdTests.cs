@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Integration.Tests.Browsers;
@@ -87,8 +88,11 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
         var page = visit.Page;
 
         foreach (var name in (string[])["postgres", "redis", "mesh-coordinator-2", "game-server-2", "gateway", "bots", "prometheus", "alertmanager"])
-            await Expect(Row(name)).ToContainTextAsync("Running");
-        await Expect(Row("grafana")).ToContainTextAsync(_mesh.Processes.ContainsKey("grafana") ? "Running" : "sudo apt-get install");
+            await Expect(Link(name)).ToHaveAttributeAsync("aria-description", new Regex("^Running"));
+        if (_mesh.Processes.ContainsKey("grafana"))
+            await Expect(Link("grafana")).ToHaveAttributeAsync("aria-description", new Regex("^Running"));
+        else
+            await Expect(Link("grafana").Locator("..")).ToContainTextAsync("sudo apt-get install");
         await Expect(page.GetByRole(AriaRole.Link, new() { Name = "Live map" })).ToBeVisibleAsync();
         await Expect(page.Locator("body")).Not.ToContainTextAsync("certificate");
 
@@ -106,7 +110,7 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
         await page.GotoAsync("/metrics/resource/game-server-2");
         await Expect(page.GetByText("physics_step_ms").First).ToBeAttachedAsync();
 
-        ILocator Row(string name) => page.GetByRole(AriaRole.Row).Filter(new() { Has = page.GetByText(name, new() { Exact = true }) }).First;
+        ILocator Link(string name) => page.GetByRole(AriaRole.Link, new() { Name = name, Exact = true });
     }
 
     private async Task DivideACrowdedRegionAsync() => await UntilMoreTransfersAsync(await _mesh.UntilAsync(

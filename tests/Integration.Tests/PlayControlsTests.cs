@@ -86,7 +86,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
     /// <summary>A hidden page sends no controls, and so no release of a key.</summary>
     private async Task HideAsync(Walker partner)
     {
-        await partner.UntilAsync(client => client.Others.Length == 1, "sees the player");
+        await partner.UntilAsync(client => Others(client).Length == 1, "sees the player");
         var ground = Height();
         await _page.Keyboard.DownAsync("Space");
         await Wait.UntilAsync(() => Height() > ground + 0.3f, "the player jumps");
@@ -102,8 +102,14 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await _page.Keyboard.UpAsync("Space");
         await _page.EvaluateAsync("show()");
 
-        float Height() => partner.Read(client => client.Others[0].Body.Position.Y);
+        float Height() => partner.Read(client => Others(client)[0].Body.Position.Y);
         long Ticks() => partner.Read(client => client.Statistics.InputsSafe);
+
+        static ReadOnlySpan<AvatarView> Others(GameClient client)
+        {
+            client.Frame();
+            return client.Others;
+        }
     }
 
     private async Task TradeAsync(Walker partner)

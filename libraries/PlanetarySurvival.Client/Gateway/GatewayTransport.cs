@@ -28,7 +28,7 @@ internal static class GatewayTransport
             return $"{failure.Message.TrimEnd('.')}.";
 
         var cause = $"The TLS handshake failed: {failure.GetBaseException().Message.TrimEnd('.')}.";
-        var isCertificateRejected = failure.InnerException is AuthenticationException { InnerException: null };
+        var isCertificateRejected = failure.GetBaseException() is AuthenticationException;
         var lacksTls13 = handler is SocketsHttpHandler sockets && (SystemLacksTls13 || sockets.SslOptions.EnabledSslProtocols == SslProtocols.Tls12);
         return lacksTls13 && !isCertificateRejected
             ? $"This system has only TLS 1.2, and a gateway requires TLS 1.3 unless its operator sets Endpoints:TlsVersionMin to 1.2. {cause}"

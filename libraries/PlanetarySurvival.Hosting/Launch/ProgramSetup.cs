@@ -137,7 +137,9 @@ internal static class ProgramSetup
     private static void ConfigureTelemetry(EnvironmentCallbackContext context)
     {
         var variables = context.EnvironmentVariables;
-        variables["DOTNET_SYSTEM_CONSOLE_ALLOW_ANSI_COLOR_REDIRECTION"] = "false";
+
+        // The output is parsed and kept in files. Any other value, even "false", would colour it.
+        variables["DOTNET_SYSTEM_CONSOLE_ALLOW_ANSI_COLOR_REDIRECTION"] = variables["FORCE_COLOR"] = "";
         variables["OTEL_BSP_SCHEDULE_DELAY"] = variables["OTEL_BLRP_SCHEDULE_DELAY"] = "1000";
         variables["OTEL_METRIC_EXPORT_INTERVAL"] = "5000";
 

@@ -36,7 +36,7 @@ public sealed class StudioChartTests : IDisposable
             ["supplied-settings/my-shop.ConnectionStrings__orders", "mesh-secrets/my-shop-api-key", "supplied-settings/my-shop.Token"],
             SecretsOf(chart, "my-shop"));
         var files = chart.Pod("gateway").SecretFiles;
-        Assert.Equal("mesh-secrets/my-shop-api-key", files["ServiceKeys__Operator__my-shop"]);
+        Assert.Equal("mesh-secrets/my-shop-api-key", files["ServiceKeys__Service__my-shop"]);
         Assert.Equal("supplied-settings/steam", files["Steam__ApiKey"]);
         Assert.Contains("my-shop-api-key", chart.GeneratedKeys("planetary-survival", "mesh-secrets"));
         Assert.Equal("planetary-survival", chart.One<V1ServiceAccount>("my-shop").Namespace());

@@ -82,7 +82,8 @@ public sealed partial class ChartTests : IDisposable
         var container = Assert.Single(pod.Spec.Containers);
 
         Assert.Equal(("/health", 30), (container.LivenessProbe.HttpGet.Path, container.LivenessProbe.PeriodSeconds));
-        Assert.Equal(("/ready", name == "gateway" ? 2 : 10), (container.ReadinessProbe.HttpGet.Path, container.ReadinessProbe.PeriodSeconds));
+        Assert.Equal(
+            ("/ready-or-standby", name == "gateway" ? 2 : 10), (container.ReadinessProbe.HttpGet.Path, container.ReadinessProbe.PeriodSeconds));
         Assert.Single(Production.All.OfType<V1PodDisruptionBudget>(), budget => pod.Has(budget.Spec.Selector.MatchLabels));
         Assert.Equal(secrets.Split(' ').Select(key => $"mesh-secrets/{key}"), pod.SecretFiles.Values);
     }

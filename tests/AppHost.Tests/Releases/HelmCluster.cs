@@ -19,7 +19,7 @@ public sealed class HelmCluster : ICollectionFixture<HelmCluster>, IAsyncDisposa
     private Task? _start;
     private int _releases;
 
-    /// <summary>For the tests in which the versions of Helm hardly differ.</summary>
+    /// <summary>For the tests that are long, or in which the versions of Helm hardly differ.</summary>
     public static TheoryData<int> Versions { get; } = [.. Soak.Or<int[]>([4], [3, 4])];
 
     internal ControlPlane Plane { get; } = new();

@@ -128,7 +128,7 @@ public sealed class FencesTests(BackedUpWorld world) : IClassFixture<BackedUpWor
 
     private static async Task<SaveOutcome> SaveAsync(NpgsqlDataSource database, RegionId region, ulong epoch, IncarnationId server)
     {
-        var player = new PlayerSave(new PlayerId(1), 1, 1, region, default, default, default, true);
+        var player = new PlayerSave(new PlayerId(77), 1, 1, region, default, default, default, true);
         var save = new SaveRegion(region, epoch, 1, [player]) { Journal = JournalUse.Needed };
         return (await new PlayerTable(database, "game-server-0", server.Value).SaveAsync(save, default)).Outcome;
     }

@@ -95,14 +95,15 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
     public async Task Connecting_does_not_load_the_types_of_the_server()
     {
         await using var ordinary = NpgsqlDataSource.Create($"{_first!.ConnectionString};Application Name=PostgreSQL only");
-        await using var create = ordinary.CreateCommand("CREATE TABLE rare (name REGPROC)");
+        await using var create = ordinary.CreateCommand("CREATE TYPE mood AS ENUM ('calm'); CREATE TABLE rare (name mood)");
         await create.ExecuteNonQueryAsync();
 
-        Assert.Equal("regproc", await RareTypeAsync(ordinary));
-        Assert.NotEqual("regproc", await RareTypeAsync(_program!.Services.GetRequiredService<NpgsqlDataSource>()));
+        Assert.Equal("public.mood", await RareTypeAsync(ordinary));
+        Assert.NotEqual("public.mood", await RareTypeAsync(_program!.Services.GetRequiredService<NpgsqlDataSource>()));
 
         static async Task<string> RareTypeAsync(NpgsqlDataSource source)
         {
+            await source.ReloadTypesAsync();
             await using var command = source.CreateCommand("SELECT name FROM rare");
             await using var reader = await command.ExecuteReaderAsync();
             return reader.GetDataTypeName(0);
