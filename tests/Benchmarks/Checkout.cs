@@ -1,3 +1,5 @@
+using System.Xml.Linq;
+
 namespace PlanetarySurvival.Benchmarks;
 
 /// <summary>The programs of another build.</summary>
@@ -6,9 +8,12 @@ internal static class Checkout
     /// <summary>The projects of a mesh's programs. A mesh must run all of them from one release.</summary>
     public static readonly string[] Services = ["MeshCoordinator", "GameServer", "Gateway"];
 
-    /// <summary>The executable of a project, built in Release.</summary>
-    public static string ProgramOf(string checkout, string project) =>
-        Path.GetFullPath(Path.Combine(checkout, project, "bin/Release/net11.0", Path.GetFileName(project)));
+    /// <summary>The executable of a project, built in Release for the .NET of that checkout.</summary>
+    public static string ProgramOf(string checkout, string project)
+    {
+        var framework = XDocument.Load(Path.Combine(checkout, "Directory.Build.props")).Descendants("TargetFramework").First().Value;
+        return Path.GetFullPath(Path.Combine(checkout, project, "bin/Release", framework, Path.GetFileName(project)));
+    }
 
     /// <summary>Says what to build if one of the projects is not built.</summary>
     public static bool HasBuilt(string checkout, IEnumerable<string> projects)
