@@ -1,3 +1,4 @@
+using System.Net;
 using Amazon.Runtime;
 using Npgsql;
 
@@ -8,6 +9,9 @@ internal sealed class CommandException(int code, string message, Exception? inne
 {
     /// <summary>One of <see cref="ExitCode"/>.</summary>
     public int Code { get; } = code;
+
+    /// <summary>The status with which a gateway or coordinator has refused.</summary>
+    public HttpStatusCode? Status { get; init; }
 
     /// <summary>The exit code for what the outside breaks: disks, databases and buckets. Null for mistakes of ours.</summary>
     public static int? CodeOf(Exception problem) => problem switch

@@ -149,7 +149,9 @@ internal sealed class MeshApi : IDisposable
             using var request = new HttpRequestMessage(method, new Uri(_address, path)) { Content = content };
             using var response = await _http.SendAsync(request, cancellation);
             var body = await response.Content.ReadAsByteArrayAsync(cancellation);
-            return response.IsSuccessStatusCode ? body : throw new CommandException(ExitCode.Refused, Describe(response, Detail(body)));
+            return response.IsSuccessStatusCode
+                ? body
+                : throw new CommandException(ExitCode.Refused, Describe(response, Detail(body))) { Status = response.StatusCode };
         }
         catch (HttpRequestException problem) when (problem.HttpRequestError is
             HttpRequestError.InvalidResponse or HttpRequestError.ConfigurationLimitExceeded or HttpRequestError.ResponseEnded)

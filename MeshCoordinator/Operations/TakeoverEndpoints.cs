@@ -25,13 +25,18 @@ internal static partial class TakeoverEndpoints
     {
         if (Problems.NoName(by) is { } problem)
             return problem;
+
+        // A request may have waited in a hung process while another coordinator took over.
+        var replaced = standby.ActiveMeshId;
         if (Obstacle(StandbyAnswer.Of(standby), force) is { } obstacle)
             return TypedResults.Problem(obstacle, statusCode: StatusCodes.Status409Conflict);
 
         try
         {
             // The caller cannot cancel it: a commit that this process does not hear of would leave the world to nobody.
-            var done = await store.TakeOverAsync(Guid.NewGuid(), by, program.ApplicationStopping);
+            if (await store.TakeOverAsync(replaced, Guid.NewGuid(), by, program.ApplicationStopping) is not { } done)
+                return TypedResults.Problem("Another takeover came first.", statusCode: StatusCodes.Status409Conflict);
+
             standby.TakeOver(done.Group);
             LogTakenOver(logger, by, done.Journals.Count, done.Players);
             return TypedResults.Ok(new TakeoverAnswer(

@@ -49,7 +49,7 @@ internal sealed partial class Entrance(
             if (standby.CollectTakeover() is { } heir)
                 Remember(new Footing(heir, Guid.Empty, []));
 
-            var answers = await AskAsync(cancellation);
+            var answers = await (next is null ? AskAsync(cancellation) : AskAndWatchAsync(cancellation));
             var step = Admission.Judge(Card, answers, seats);
             if (step != AdmissionStep.Found)
                 standby.End();
@@ -112,6 +112,20 @@ internal sealed partial class Entrance(
         if (standby.IsStandingBy && !stoodBy)
             Log.StandsBy(logger);
         return claim;
+    }
+
+    // A peer that does not answer would leave gaps in the readings, and the silence of a lost mesh would never be certain.
+    private async Task<IReadOnlyCollection<Answer>> AskAndWatchAsync(CancellationToken cancellation)
+    {
+        var asking = AskAsync(cancellation);
+        while (await Task.WhenAny(asking, Task.Delay(BetweenQuestionsOfStandby, time, cancellation)) != asking)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            if (await generations.ReadAsync(cancellation) is { } active)
+                standby.Observe(active);
+        }
+
+        return await asking;
     }
 
     private async Task<IReadOnlyCollection<Answer>> AskAsync(CancellationToken cancellation)

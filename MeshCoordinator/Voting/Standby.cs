@@ -24,6 +24,9 @@ internal sealed class Standby(bool isConfigured, TimeProvider time)
 
     public bool IsStandingBy => _isStandingBy;
 
+    /// <summary>The mesh that had the world at the last reading.</summary>
+    public Guid ActiveMeshId => Volatile.Read(ref _seen)?.Id ?? Guid.Empty;
+
     /// <summary>For how long this process has watched the database without a write of the active mesh.</summary>
     public TimeSpan Silence
     {
@@ -93,16 +96,20 @@ internal sealed class Standby(bool isConfigured, TimeProvider time)
         }
     }
 
-    // A gap in the readings, as in an outage of the database, is no silence: the other mesh could not write either.
-    private void Observe(ActiveMesh active)
+    /// <summary>Notes what the database has just said.</summary>
+    /// <remarks>A gap in the readings, as in an outage of the database, is no silence: the other mesh could not write either.</remarks>
+    public void Observe(ActiveMesh active)
     {
-        var now = time.GetTimestamp();
-        if (_seen is not null && active.AliveAt != _seen.AliveAt)
-            _signsOfLife++;
-        if (active != _seen || time.GetElapsedTime(_seenAt, now) >= SilenceOfLostMesh / 2)
-            _changedAt = now;
-        _seen = active;
-        _seenAt = now;
+        lock (_gate)
+        {
+            var now = time.GetTimestamp();
+            if (_seen is not null && active.AliveAt != _seen.AliveAt)
+                _signsOfLife++;
+            if (active != _seen || time.GetElapsedTime(_seenAt, now) >= SilenceOfLostMesh / 2)
+                _changedAt = now;
+            _seen = active;
+            _seenAt = now;
+        }
     }
 
     private Claim Decide(ActiveMesh active, MeshGroup known, bool hasStoodDown)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using System.Net;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Coordinators;
@@ -7,8 +8,10 @@ namespace PlanetarySurvival.Ops.Coordinators;
 /// <summary><c>ops takeover</c>: gives the world to a standby cluster, and waits until players can log in there.</summary>
 internal static class TakeoverCommand
 {
+    private const int TriesMax = 5;
+
     /// <summary>A standby needs five seconds to notice the silence, and may just be starting.</summary>
-    private static readonly TimeSpan CheckTimeMax = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan CheckTimeMax = TimeSpan.FromSeconds(15);
 
     /// <summary>The transaction reads the rows of all players.</summary>
     private static readonly TimeSpan TakeoverTimeMax = TimeSpan.FromMinutes(3);
@@ -31,38 +34,20 @@ internal static class TakeoverCommand
         return command.Asking(MeshApi.CoordinatorOptions).Running(errors, async (parsed, cancellation) =>
         {
             using var coordinator = MeshApi.OfCoordinators(parsed, TakeoverTimeMax);
-            var clock = Stopwatch.StartNew();
-            var needsSilence = !parsed.GetValue(force) && !parsed.GetValue(check);
-            StandbyState state;
-            while (!IsReady(state = await coordinator.ReadAsync("standby", OpsJson.Default.StandbyState, cancellation), needsSilence))
-            {
-                if (!state.IsStandby && !parsed.GetValue(check) && await TryReadRegionsAsync(coordinator, cancellation) is not null)
-                {
-                    output.Say("This cluster has the world already.");
-                    await WaitForPlayAsync(coordinator, parsed, output, cancellation);
-                    return;
-                }
-
-                if (clock.Elapsed > CheckTimeMax)
-                    break;
-                await Task.Delay(Interval, cancellation);
-            }
-
             if (parsed.GetValue(check))
             {
-                output.Say(IsReady(state, needsSilence: false)
-                    ? $"This standby can take over, with {state.Servers} game servers. " +
-                        $"The active mesh is {(state.IsActiveMeshSilent ? "silent" : "running")}."
-                    : throw new CommandException(
-                        ExitCode.Refused,
-                        state.IsStandby ? "No game server of this standby is running." : "This cluster is not a standby."));
+                output.Say(await CheckAsync(coordinator, cancellation));
                 return;
             }
 
-            // The coordinator names what is in the way, if anything is.
             var path = $"takeover?by={Uri.EscapeDataString(parsed.GetRequiredValue(by))}&force={parsed.GetValue(force)}";
-            Report(await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.Takeover, cancellation), output);
-            if (!MeshApi.UsesGateway(parsed))
+            var done = await TakeOverAsync(coordinator, path, needsSilence: !parsed.GetValue(force), cancellation);
+            if (done is null)
+                output.Say("This cluster has the world already.");
+            else
+                Report(done, output);
+
+            if (done is not null && !MeshApi.UsesGateway(parsed))
             {
                 await Audit.TryNoteAsync(
                     Database.Find(parsed), $"PUT /coordinator/v1/mesh/{path}", "sent to a coordinator", errors, cancellation);
@@ -72,8 +57,65 @@ internal static class TakeoverCommand
         });
     }
 
-    private static bool IsReady(StandbyState state, bool needsSilence) =>
-        state is { IsStandby: true, Servers: > 0 } && (state.IsActiveMeshSilent || !needsSilence);
+    private static async Task<string> CheckAsync(MeshApi coordinator, CancellationToken cancellation)
+    {
+        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(Interval, cancellation))
+        {
+            var state = await ReadStateAsync(coordinator, cancellation);
+            if (state.IsReady)
+            {
+                return $"This standby can take over, with {state.Servers} game servers. " +
+                    $"The active mesh is {(state.IsActiveMeshSilent ? "silent" : "running")}.";
+            }
+
+            if (clock.Elapsed > CheckTimeMax)
+            {
+                throw new CommandException(
+                    ExitCode.Refused, state.IsStandby ? "No game server of this standby is running." : "This cluster is not a standby.");
+            }
+        }
+    }
+
+    /// <summary>Null if the cluster has the world already.</summary>
+    private static async Task<Takeover?> TakeOverAsync(MeshApi coordinator, string path, bool needsSilence, CancellationToken cancellation)
+    {
+        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(Interval, cancellation))
+        {
+            var state = await ReadStateAsync(coordinator, cancellation);
+            if (!state.IsStandby && await TryReadRegionsAsync(coordinator, cancellation) is not null)
+                return null;
+
+            // In the end the coordinator names what is in the way.
+            var isLastTry = clock.Elapsed > CheckTimeMax;
+            try
+            {
+                if (isLastTry || (state.IsReady && (state.IsActiveMeshSilent || !needsSilence)))
+                    return await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.Takeover, cancellation);
+            }
+            catch (CommandException refusal) when (!isLastTry && (refusal.Status == HttpStatusCode.Conflict || IsUnanswered(refusal)))
+            {
+                // This request went to another coordinator, which is not sure yet or has just failed.
+            }
+        }
+    }
+
+    private static async Task<StandbyState> ReadStateAsync(MeshApi coordinator, CancellationToken cancellation)
+    {
+        for (var tries = 1; ; tries++)
+        {
+            try
+            {
+                return await coordinator.ReadAsync("standby", OpsJson.Default.StandbyState, cancellation);
+            }
+            catch (CommandException failure) when (tries < TriesMax && IsUnanswered(failure))
+            {
+                // The gateway needs seconds to leave a failed coordinator out.
+            }
+        }
+    }
+
+    private static bool IsUnanswered(CommandException failure) =>
+        failure.Status is HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout;
 
     private static void Report(Takeover done, IAnsiConsole output)
     {
@@ -130,7 +172,10 @@ internal static class TakeoverCommand
 }
 
 /// <summary>How a cluster stands, as <c>/v1/mesh/standby</c> shows it.</summary>
-internal sealed record StandbyState(bool IsStandby, int Servers, bool IsActiveMeshSilent);
+internal sealed record StandbyState(bool IsStandby, int Servers, bool IsActiveMeshSilent)
+{
+    public bool IsReady => IsStandby && Servers > 0;
+}
 
 /// <summary>What a takeover has cost.</summary>
 internal sealed record Takeover(DateTimeOffset? LastAliveAt, int Players, IReadOnlyList<Forfeit> Journals);

@@ -36,10 +36,10 @@ internal sealed class CannedServer : IAsyncDisposable
             : Answer("""{"detail":"There is no such page."}""", "404 Not Found"));
 
     /// <summary>By the method and path of each request; null is a refusal.</summary>
-    public static CannedServer Json(Func<string, string?> answer) => new(
+    public static CannedServer Json(Func<string, string?> answer, string refusal = "503 Service Unavailable") => new(
         asked => answer(asked[..asked.IndexOf(" HTTP/", StringComparison.Ordinal)]) is { } json
             ? Answer(json, "200 OK")
-            : Answer("""{"detail":"Not now."}""", "503 Service Unavailable"));
+            : Answer("""{"detail":"Not now."}""", refusal));
 
     public async ValueTask DisposeAsync()
     {

@@ -31,6 +31,29 @@ public sealed class TakeoverCommandTests
     }
 
     [Theory]
+    [InlineData("PUT", "409 Conflict")]
+    [InlineData("PUT", "502 Bad Gateway")]
+    [InlineData("GET", "504 Gateway Timeout")]
+    public async Task It_asks_again_if_it_reaches_a_coordinator_that_is_not_sure_yet_or_has_failed(string method, string refusal)
+    {
+        await using var gateway = CannedServer.Json(
+            request => (request, Count(request)) switch
+            {
+                (_, 1) when request.StartsWith($"{method} {Mesh}", StringComparison.Ordinal) => null,
+                ($"GET {Mesh}/standby", _) => Standby(isStandby: true, servers: 2, isSilent: true),
+                ($"PUT {Mesh}/takeover?by=ada&force=False", _) => """{"last_alive_at":null,"players":0,"journals":[]}""",
+                ($"GET {Mesh}/regions", _) => Regions(isOpen: true),
+                _ => "",
+            },
+            refusal);
+
+        var (code, output, errors) = await RunAsync("--by", "ada", "--gateway", gateway.Address);
+
+        Assert.Equal((0, ""), (code, errors));
+        Assert.Contains("has the world now", output);
+    }
+
+    [Theory]
     [InlineData(true, "--check", "can take over, with 2 game servers. The active mesh is running.")]
     [InlineData(false, "--force", "has the world already")]
     public async Task A_check_and_a_repetition_change_nothing(bool isStandby, string option, string said)

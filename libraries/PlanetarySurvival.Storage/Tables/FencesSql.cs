@@ -40,6 +40,9 @@ public static class FencesSql
         WHERE mesh_generation.generation = excluded.generation - 1
         """;
 
+    /// <summary>Keeps the active mesh's leader from writing until the transaction ends, and returns its mesh.</summary>
+    public const string LockMesh = "UPDATE mesh_generation SET generation = generation WHERE id = 1 RETURNING mesh";
+
     public const string NameMesh = "UPDATE mesh_generation SET mesh = $1 WHERE id = 1 RETURNING generation, alive_at";
 
     /// <summary>Unlike an operator's forfeit, it lets no journal help: the replaced servers may go on writing theirs.</summary>

@@ -34,14 +34,16 @@ public sealed class TakeoverTests(ITestOutputHelper output)
         await west.InitializeAsync();
         var walkers = await Task.WhenAll(Players.Select(player => Walker.EnterAsync(east, player.Key, spawn: player.Value)));
 
-        // At first the lost mesh was only cut off, and its processes go on. The second time they start again with their disks.
+        // At first the lost mesh was only cut off, and its processes go on. The second time they start again with their disks,
+        // and a coordinator of the standby hangs.
         walkers = await LoseAsync(east, west, walkers, returnSignal: "CONT");
-        walkers = await LoseAsync(west, east, walkers, returnSignal: "KILL");
+        walkers = await LoseAsync(west, east, walkers, returnSignal: "KILL", hung: "mesh-coordinator-2");
 
         await Task.WhenAll(walkers.Select(walker => walker.DisposeAsync().AsTask()));
     }
 
-    private async Task<Walker[]> LoseAsync(MeshApplication lost, MeshApplication standby, Walker[] walkers, string returnSignal)
+    private async Task<Walker[]> LoseAsync(
+        MeshApplication lost, MeshApplication standby, Walker[] walkers, string returnSignal, string? hung = null)
     {
         await UntilStandbyAsync(standby);
         await GatherAsync(walkers);
@@ -51,10 +53,14 @@ public sealed class TakeoverTests(ITestOutputHelper output)
         var processes = Array.ConvertAll(programs, program => lost.Signal(program, "STOP"));
         await Task.WhenAll(walkers.Select(walker => walker.DisposeAsync().AsTask()));
 
+        if (hung is not null)
+            standby.Signal(hung, "STOP");
         var clock = Stopwatch.StartNew();
         var report = await standby.OpsAsync("takeover", "--by", "ada");
         walkers = await Task.WhenAll(Players.Keys.Select(name => Walker.EnterAsync(standby, name)));
         output.WriteLine($"{report}All play {clock.Elapsed.TotalSeconds:0.0} s after the command.");
+        if (hung is not null)
+            standby.Signal(hung, "CONT");
 
         Assert.Contains($"with {Players.Count} players in the world", report, StringComparison.Ordinal);
         Assert.All(saved, state => Assert.Contains($" {state.Region}", report, StringComparison.Ordinal));

@@ -112,8 +112,10 @@ public sealed class FencesTests(BackedUpWorld world) : IClassFixture<BackedUpWor
         Assert.Equal(SaveOutcome.Committed, await SaveAsync(database, Known, region.Epoch, server));
         var before = await generations.ReadAsync(default);
 
-        var takeover = await new TakeoverStore(database).TakeOverAsync(Guid.NewGuid(), "ada", default);
+        var takeover = await new TakeoverStore(database).TakeOverAsync(old.Id, Guid.NewGuid(), "ada", default);
 
+        Assert.NotNull(takeover);
+        Assert.Null(await new TakeoverStore(database).TakeOverAsync(old.Id, Guid.NewGuid(), "late", default));
         Assert.Equal((before!.AliveAt!.Value, 1), (takeover.AliveAt, takeover.Players));
         Assert.Contains((Known, "game-server-0"), takeover.Journals);
         Assert.True((await generations.ReadAsync(default))!.Replaces(old));
