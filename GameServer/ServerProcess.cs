@@ -28,9 +28,12 @@ internal static class ServerProcess
         var ticks = app.Services.GetRequiredService<TickLoop>();
         var gate = app.Services.GetRequiredService<MigrationGate>();
         var mesh = app.Services.GetRequiredService<ServerNode>();
-        await app.WaitForShutdownAsync();
+        var isSound = await ServiceStart.RunToEndAsync(app);
         await ServiceStart.ReportAsync(Name, gate.Conflicts);
-        var code = gate.Conflicts.Count > 0 ? ServiceStart.Refused : ticks.Failure is not null ? TickFailed : mesh.IsRetired ? Retired : Stopped;
+        var code = gate.Conflicts.Count > 0 ? ServiceStart.Refused
+            : ticks.Failure is not null ? TickFailed
+            : mesh.IsRetired ? Retired
+            : isSound ? Stopped : ServiceStart.Refused;
         await app.DisposeAsync();
         return code;
     }

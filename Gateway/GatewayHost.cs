@@ -18,7 +18,6 @@ public static class GatewayHost
             return ServiceStart.Refused;
 
         var gate = service.Services.GetRequiredService<MigrationGate>();
-        await service.WaitForShutdownAsync();
-        return gate.Conflicts.Count > 0 ? ServiceStart.Refused : 0;
+        return await ServiceStart.RunToEndAsync(service) && gate.Conflicts.Count == 0 ? 0 : ServiceStart.Refused;
     }
 }

@@ -19,8 +19,6 @@ public static class CoordinatorHost
             return ServiceStart.Refused;
 
         var gate = service.Services.GetRequiredService<MigrationGate>();
-        var loops = service.Services.GetServices<IHostedService>().OfType<BackgroundService>().ToArray();
-        await service.WaitForShutdownAsync();
-        return loops.Any(loop => loop.ExecuteTask is { IsFaulted: true }) || gate.Conflicts.Count > 0 ? ServiceStart.Refused : 0;
+        return await ServiceStart.RunToEndAsync(service) && gate.Conflicts.Count == 0 ? 0 : ServiceStart.Refused;
     }
 }

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 
 namespace PlanetarySurvival.ServiceDefaults;
@@ -29,6 +30,21 @@ public static class ServiceStart
         {
             await ReportAsync(service, reasons);
             return null;
+        }
+    }
+
+    /// <summary>Waits until the application has stopped. Returns false if a background service failed, which the host has logged.</summary>
+    public static async Task<bool> RunToEndAsync(WebApplication app)
+    {
+        var loops = app.Services.GetServices<IHostedService>().OfType<BackgroundService>().ToArray();
+        try
+        {
+            await app.WaitForShutdownAsync();
+            return true;
+        }
+        catch (Exception) when (loops.Any(loop => loop.ExecuteTask is { IsFaulted: true }))
+        {
+            return false;
         }
     }
 

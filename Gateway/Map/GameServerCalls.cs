@@ -57,8 +57,9 @@ internal sealed class GameServerCalls : IDisposable
         {
             return await ask(_peers.GetOrAdd(server.Grpc, address => new Peer(MeshChannel.Create(address, _secret), _timeouts.ForGameServer())));
         }
-        catch (RpcException) when (!cancellation.IsCancellationRequested)
+        catch (RpcException)
         {
+            cancellation.ThrowIfCancellationRequested();
             return null;
         }
         catch (ObjectDisposedException)

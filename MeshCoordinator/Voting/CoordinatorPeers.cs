@@ -46,8 +46,10 @@ internal sealed class CoordinatorPeers : ICoordinatorPeers, IDisposable
                 : stream.SendAsync(message, AnswerTimeMax, cancellation));
             return CardMessages.TryRead(answer.Card, _channels.Length) is { } card ? new Answer(card, answer.HeardBeat, answer.Invites) : null;
         }
-        catch (RpcException) when (!cancellation.IsCancellationRequested)
+        catch (RpcException)
         {
+            cancellation.ThrowIfCancellationRequested();
+
             // It is not there, or starts just now: it is asked again soon, and what follows from its silence is decided by who called.
             return null;
         }

@@ -72,7 +72,10 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
         foreach (var (part, one) in _cases.Where(pair => !automatic.Contains(pair.Key)).ToArray())
         {
             one.Trial = null;
-            if (now - one.PausedAt > RememberedPauses * firstPause || _cases.Count > 4 * MeshLimits.IsolationsMax)
+
+            // A step between an operator's reopening and its commit has begun such a case again.
+            var isReopened = one.Failures == 0 && one.Proven < _passesAfter;
+            if (isReopened || now - one.PausedAt > RememberedPauses * firstPause || _cases.Count > 4 * MeshLimits.IsolationsMax)
                 _cases.Remove(part);
         }
 

@@ -82,7 +82,6 @@ internal static class AspireSetup
         // A test disposes of it itself. After a refused start, it could otherwise get ObjectDisposedException instead of the reason.
         await using var owned = UnderTest.IsActive && builder.ExecutionContext.IsRunMode ? null : application;
         var stopping = application.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-        var services = application.Services.GetServices<IHostedService>().OfType<BackgroundService>().ToList();
 
         try
         {
@@ -99,12 +98,8 @@ internal static class AspireSetup
             }
         }
 
+        // This also throws the failure of a publishing step.
         await application.WaitForShutdownAsync();
-
-        // A failed publishing step ends the host in this way, too.
-        if (services.Select(service => service.ExecuteTask).FirstOrDefault(task => task is { IsFaulted: true }) is { } failed)
-            await failed;
-
         return 0;
     }
 }

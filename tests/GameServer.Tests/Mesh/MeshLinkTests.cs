@@ -72,7 +72,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         Assert.Equal(0, a.HeartbeatCount);
         (a.Leads, b.Leads, b.LeaderAddress) = (true, false, a.Address);
 
-        await Wait.UntilAsync(() => a.Registrations == 1 && a.HeartbeatCount > 5, "heartbeats at a");
+        await Wait.UntilAsync(() => a.Registrations > 0 && a.HeartbeatCount > 5, "heartbeats at a");
     }
 
     [Fact]
@@ -87,7 +87,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         await a.DisposeAsync();
         b.Leads = true;
 
-        await Wait.UntilAsync(() => b.Registrations == 1 && b.HeartbeatCount > 5, "heartbeats at b");
+        await Wait.UntilAsync(() => b.Registrations > 0 && b.HeartbeatCount > 5, "heartbeats at b");
         await Wait.UntilAsync(() => server.Get<Simulation.Simulation>().Status.Regions.Single().Acting, "the lease");
     }
 
@@ -113,9 +113,11 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         await using var server = await TestServer.StartAsync(coordinators: [coordinator.Address]);
         await Wait.UntilAsync(() => coordinator.HeartbeatCount > 3, "heartbeats");
 
+        // A first call that is slow is repeated, so there may have been several registrations.
+        var before = coordinator.Registrations;
         coordinator.Forgets = true;
 
-        await Wait.UntilAsync(() => coordinator.Registrations == 2 && server.Get<ServerNode>().IsRegistered, "the second registration");
+        await Wait.UntilAsync(() => coordinator.Registrations > before && server.Get<ServerNode>().IsRegistered, "another registration");
     }
 
     [Fact]

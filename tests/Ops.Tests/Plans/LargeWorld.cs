@@ -70,13 +70,16 @@ internal sealed class LargeWorld : IAsyncDisposable
 
     private readonly NpgsqlDataSource _source;
 
-    private LargeWorld(string address) =>
-        _source = NpgsqlDataSource.Create($"{address};Application Name=PostgreSQL only;Command Timeout=0");
+    // Its own: an open transaction in any database of a server keeps the index entries of deleted rows alive.
+    private readonly PostgresServer _server;
+
+    private LargeWorld(PostgresServer server) => (_server, _source) =
+        (server, NpgsqlDataSource.Create($"{server.ConnectionString};Application Name=PostgreSQL only;Command Timeout=0"));
 
     /// <summary>Cell n holds the bodies from 50 n on. A third are structures with a daily timer, and a third expiring drops.</summary>
     public static async Task<LargeWorld> FillAsync()
     {
-        var world = new LargeWorld(await SharedPostgres.CreateDatabaseAsync());
+        var world = new LargeWorld(await PostgresServer.StartAsync(isDurable: false));
         foreach (var program in (string[])["MeshCoordinator", "Gateway", "GameServer"])
             await new MigrationRun(world._source, program, Migration.ReadAll(Assembly.Load(program))).ApplyAsync(default);
 
@@ -126,7 +129,11 @@ internal sealed class LargeWorld : IAsyncDisposable
         static string? Name(JsonElement node, string property) => node.TryGetProperty(property, out var name) ? name.GetString() : null;
     }
 
-    public ValueTask DisposeAsync() => _source.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await _source.DisposeAsync();
+        await _server.DisposeAsync();
+    }
 
     private static string DeleteOld(string table, string date) => $"DELETE FROM {table} WHERE {date} < '{Cutoff:u}'";
 
