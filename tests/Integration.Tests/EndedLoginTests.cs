@@ -19,9 +19,9 @@ public class EndedLoginTests(MeshApplication mesh)
         thief.Connect();
         await UntilAsync(ClientState.Playing);
 
-        await owner.ChangePasswordAsync(password, "another password");
+        // The thief polls meanwhile. A silent client would time out, and count as a lost session for the other tests of this mesh.
+        await Task.WhenAll(owner.ChangePasswordAsync(password, "another password"), UntilAsync(ClientState.Failed));
 
-        await UntilAsync(ClientState.Failed);
         Assert.Equal(ProblemReason.WrongPassword, thief.Problem.Reason);
 
         Task UntilAsync(ClientState state) => Wait.UntilAsync(
