@@ -83,11 +83,12 @@ public sealed class MonitoringTests
         var alerts = File.ReadLines(SourceRoot.Find("deploy", "monitoring", "alerts.yml"))
             .Where(line => line.Contains("- alert: ")).Select(line => line.Split(": ")[1]);
 
-        // These need a faulty game, a wrong clock or an old world. alerts.test.yml tests their rules.
+        // These need a faulty game, a wrong clock, an old world or a standby cluster. alerts.test.yml tests their rules.
         string[] unprovoked =
         [
             "GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong", "ApiKeyExpires", "RegionFull",
             "BuildExcluded", "ServerExcluded", "PlannerStuck", "LogLinesDropped", "WorldClockOff", "GameWorkStuck", "GameBacklogFull",
+            "ActiveMeshSilent",
         ];
 
         // These fire or not, depending on this machine's disk. disks.test.yml tests their rules.
