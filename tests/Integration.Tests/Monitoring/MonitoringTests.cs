@@ -46,7 +46,8 @@ public sealed class MonitoringTests
         await watch.UntilSeenAsync(() => HangAsync(mesh, "redis"), ["Degraded"]);
         mesh.Hang("redis", false);
 
-        await watch.UntilSeenAsync(() => LimpAsync(mesh, "game-server-1"), ["ServerSlow", "ServersFarApart", "TransfersSlow"], "Late and skipped ticks");
+        await watch.UntilSeenAsync(() => StutterAsync(mesh), ["TransfersSlow"]);
+        await watch.UntilSeenAsync(() => LimpAsync(mesh, "game-server-1"), ["ServerSlow", "ServersFarApart"], "Late and skipped ticks");
 
         // It may have been given up for its limping.
         await mesh.UntilAsync(now => now.Servers.Any(server => server is { Name: "game-server-1", State: "ready", Regions: > 0 }), "it has a region");
@@ -223,6 +224,17 @@ public sealed class MonitoringTests
         await Task.Delay(3 * Pause);
         mesh.Hang(program, false);
         await Task.Delay(Pause / 2);
+    }
+
+    /// <summary>Pauses all servers briefly in turn. One that alone is slow would be emptied, and get no transfers (rule F7).</summary>
+    private static async Task StutterAsync(MeshApplication mesh)
+    {
+        for (var server = 0; server < mesh.Servers; server++)
+        {
+            mesh.Hang($"game-server-{server}", true);
+            await Task.Delay(Pause * 0.6);
+            mesh.Hang($"game-server-{server}", false);
+        }
     }
 
     private static async Task AssertToldAsync(MeshApplication mesh, Func<Alert, bool> isWanted)
