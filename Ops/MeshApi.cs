@@ -56,7 +56,7 @@ internal sealed class MeshApi : IDisposable
         Recursive = true,
     };
 
-    private readonly HttpClient _http = new() { MaxResponseContentBufferSize = AnswerBytesMax, Timeout = AnswerTimeMax };
+    private readonly HttpClient _http = new() { MaxResponseContentBufferSize = AnswerBytesMax, Timeout = Timeout.InfiniteTimeSpan };
     private readonly string _program;
     private readonly string _credentials;
     private readonly Uri _address;
@@ -84,18 +84,13 @@ internal sealed class MeshApi : IDisposable
     public static MeshApi OfGateway(ParseResult parsed) => AtGateway(parsed, "/v1/");
 
     /// <summary>What the coordinators say, under <c>/v1/mesh/</c>. Any of them will do, since it asks the leader.</summary>
-    public static MeshApi OfCoordinators(ParseResult parsed, TimeSpan? answerTimeMax = null)
-    {
-        var api = parsed.GetValue(Coordinator) is { } coordinator
-            ? new MeshApi(
-                "coordinator", new Uri(Protected(coordinator, parsed), "/v1/mesh/"),
-                $"the mesh secret: pass it with --secret or in {SecretVariable}",
-                parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable) ??
-                (coordinator.IsLoopback ? LocalRun.Find(parsed)?.MeshSecret : null))
-            : AtGateway(parsed, "/coordinator/v1/mesh/");
-        api._http.Timeout = answerTimeMax ?? AnswerTimeMax;
-        return api;
-    }
+    public static MeshApi OfCoordinators(ParseResult parsed) => parsed.GetValue(Coordinator) is { } coordinator
+        ? new MeshApi(
+            "coordinator", new Uri(Protected(coordinator, parsed), "/v1/mesh/"),
+            $"the mesh secret: pass it with --secret or in {SecretVariable}",
+            parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable) ??
+            (coordinator.IsLoopback ? LocalRun.Find(parsed)?.MeshSecret : null))
+        : AtGateway(parsed, "/coordinator/v1/mesh/");
 
     /// <summary>Whether <see cref="OfCoordinators"/> goes through the gateway.</summary>
     public static bool UsesGateway(ParseResult parsed) => parsed.GetValue(Coordinator) is null;
@@ -113,9 +108,11 @@ internal sealed class MeshApi : IDisposable
         AskAsync(HttpMethod.Get, path, null, shape, cancellation);
 
     /// <summary>Sends a request and returns the response.</summary>
-    public async Task<T> AskAsync<T>(HttpMethod method, string path, HttpContent? content, JsonTypeInfo<T> shape, CancellationToken cancellation)
+    public async Task<T> AskAsync<T>(
+        HttpMethod method, string path, HttpContent? content, JsonTypeInfo<T> shape, CancellationToken cancellation,
+        TimeSpan? timeout = null)
     {
-        var body = await SendAsync(method, path, content, cancellation);
+        var body = await SendAsync(method, path, content, timeout ?? AnswerTimeMax, cancellation);
         try
         {
             return JsonSerializer.Deserialize(body, shape) ?? throw Nonsense("the body is null.");
@@ -128,7 +125,7 @@ internal sealed class MeshApi : IDisposable
 
     /// <summary>Has something done.</summary>
     public Task DoAsync(HttpMethod method, string path, CancellationToken cancellation, HttpContent? content = null) =>
-        SendAsync(method, path, content, cancellation);
+        SendAsync(method, path, content, AnswerTimeMax, cancellation);
 
     public void Dispose() => _http.Dispose();
 
@@ -142,12 +139,15 @@ internal sealed class MeshApi : IDisposable
             parsed.GetValue(Token) ?? Environment.GetEnvironmentVariable(TokenVariable) ?? localKey);
     }
 
-    private async Task<byte[]> SendAsync(HttpMethod method, string path, HttpContent? content, CancellationToken cancellation)
+    private async Task<byte[]> SendAsync(
+        HttpMethod method, string path, HttpContent? content, TimeSpan timeout, CancellationToken cancellation)
     {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(timeout);
         try
         {
             using var request = new HttpRequestMessage(method, new Uri(_address, path)) { Content = content };
-            using var response = await _http.SendAsync(request, cancellation);
+            using var response = await _http.SendAsync(request, limit.Token);
             var body = await response.Content.ReadAsByteArrayAsync(cancellation);
             return response.IsSuccessStatusCode
                 ? body
@@ -167,7 +167,7 @@ internal sealed class MeshApi : IDisposable
         catch (OperationCanceledException problem) when (!cancellation.IsCancellationRequested)
         {
             throw new CommandException(
-                ExitCode.Unreachable, $"The {_program} at {_address} did not respond within {_http.Timeout.TotalSeconds:0} s.", problem);
+                ExitCode.Unreachable, $"The {_program} at {_address} did not respond within {timeout.TotalSeconds:0} s.", problem);
         }
     }
 

@@ -33,7 +33,7 @@ internal static class TakeoverCommand
         };
         return command.Asking(MeshApi.CoordinatorOptions).Running(errors, async (parsed, cancellation) =>
         {
-            using var coordinator = MeshApi.OfCoordinators(parsed, TakeoverTimeMax);
+            using var coordinator = MeshApi.OfCoordinators(parsed);
             if (parsed.GetValue(check))
             {
                 output.Say(await CheckAsync(coordinator, cancellation));
@@ -41,16 +41,18 @@ internal static class TakeoverCommand
             }
 
             var path = $"takeover?by={Uri.EscapeDataString(parsed.GetRequiredValue(by))}&force={parsed.GetValue(force)}";
-            var done = await TakeOverAsync(coordinator, path, needsSilence: !parsed.GetValue(force), cancellation);
-            if (done is null)
-                output.Say("This cluster has the world already.");
-            else
-                Report(done, output);
-
-            if (done is not null && !MeshApi.UsesGateway(parsed))
+            if (await TakeOverAsync(coordinator, path, needsSilence: !parsed.GetValue(force), cancellation) is { } done)
             {
-                await Audit.TryNoteAsync(
-                    Database.Find(parsed), $"PUT /coordinator/v1/mesh/{path}", "sent to a coordinator", errors, cancellation);
+                Report(done, output);
+                if (!MeshApi.UsesGateway(parsed))
+                {
+                    await Audit.TryNoteAsync(
+                        Database.Find(parsed), $"PUT /coordinator/v1/mesh/{path}", "sent to a coordinator", errors, cancellation);
+                }
+            }
+            else
+            {
+                output.Say("This cluster has the world already.");
             }
 
             await WaitForPlayAsync(coordinator, parsed, output, cancellation);
@@ -85,12 +87,12 @@ internal static class TakeoverCommand
             if (!state.IsStandby && await TryReadRegionsAsync(coordinator, cancellation) is not null)
                 return null;
 
-            // In the end the coordinator names what is in the way.
+            // The last request is sent in any case, so that the coordinator names the obstacle.
             var isLastTry = clock.Elapsed > CheckTimeMax;
             try
             {
                 if (isLastTry || (state.IsReady && (state.IsActiveMeshSilent || !needsSilence)))
-                    return await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.Takeover, cancellation);
+                    return await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.Takeover, cancellation, TakeoverTimeMax);
             }
             catch (CommandException refusal) when (!isLastTry && (refusal.Status == HttpStatusCode.Conflict || IsUnanswered(refusal)))
             {
@@ -101,7 +103,7 @@ internal static class TakeoverCommand
 
     private static async Task<StandbyState> ReadStateAsync(MeshApi coordinator, CancellationToken cancellation)
     {
-        for (var tries = 1; ; tries++)
+        for (var tries = 1; ; tries++, await Task.Delay(Interval, cancellation))
         {
             try
             {
@@ -109,13 +111,13 @@ internal static class TakeoverCommand
             }
             catch (CommandException failure) when (tries < TriesMax && IsUnanswered(failure))
             {
-                // The gateway needs seconds to leave a failed coordinator out.
+                // A gateway or Kubernetes service needs some time to leave a failed coordinator out.
             }
         }
     }
 
     private static bool IsUnanswered(CommandException failure) =>
-        failure.Status is HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout;
+        failure.Code == ExitCode.Unreachable || failure.Status is HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout;
 
     private static void Report(Takeover done, IAnsiConsole output)
     {

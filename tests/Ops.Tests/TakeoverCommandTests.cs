@@ -1,3 +1,6 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
 using PlanetarySurvival.Ops.Coordinators;
 
 namespace PlanetarySurvival.Ops.Tests;
@@ -51,6 +54,25 @@ public sealed class TakeoverCommandTests
 
         Assert.Equal((0, ""), (code, errors));
         Assert.Contains("has the world now", output);
+    }
+
+    [Fact]
+    [Trait("Tier", "2")]
+    public async Task Without_a_gateway_it_asks_again_if_a_coordinator_does_not_answer()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var running = RunAsync("--check", "--coordinator", $"http://{listener.LocalEndpoint}", "--secret", "secret");
+
+        using var hung = await listener.AcceptTcpClientAsync(TestContext.Current.CancellationToken);
+        var accepting = listener.AcceptTcpClientAsync(TestContext.Current.CancellationToken).AsTask();
+        Assert.Same(accepting, await Task.WhenAny(accepting, running));
+        using var next = await accepting;
+        var state = Standby(isStandby: true, servers: 2, isSilent: true);
+        await next.GetStream().ReadAtLeastAsync(new byte[8192], 1);
+        await next.GetStream().WriteAsync(Encoding.UTF8.GetBytes($"HTTP/1.1 200 OK\r\nContent-Length: {state.Length}\r\n\r\n{state}"));
+
+        Assert.Contains("can take over", (await running).Output);
     }
 
     [Theory]
