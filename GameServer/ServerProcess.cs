@@ -28,12 +28,12 @@ internal static class ServerProcess
         var ticks = app.Services.GetRequiredService<TickLoop>();
         var gate = app.Services.GetRequiredService<MigrationGate>();
         var mesh = app.Services.GetRequiredService<ServerNode>();
-        var isSound = await ServiceStart.RunToEndAsync(app);
+        var stoppedCleanly = await ServiceStart.RunToEndAsync(app);
         await ServiceStart.ReportAsync(Name, gate.Conflicts);
         var code = gate.Conflicts.Count > 0 ? ServiceStart.Refused
             : ticks.Failure is not null ? TickFailed
             : mesh.IsRetired ? Retired
-            : isSound ? Stopped : ServiceStart.Refused;
+            : stoppedCleanly ? Stopped : ServiceStart.Refused;
         await app.DisposeAsync();
         return code;
     }

@@ -15,10 +15,12 @@ internal sealed class TakeoverStore(NpgsqlDataSource database)
     /// In one transaction, fences every server off, gives up all journals, and names a new mesh. Returns null and changes nothing if the
     /// active mesh is no longer <paramref name="replaced"/>. Throws what <see cref="FenceStore.IsUnreachable"/> knows.
     /// </summary>
-    public Task<Takeover?> TakeOverAsync(Guid replaced, Guid mesh, string by, CancellationToken cancellation) => database.RunSerializableAsync(
+    public Task<Takeover?> TakeOverAsync(
+        Guid replaced, Guid mesh, string by, CancellationToken cancellation) => database.RunSerializableAsync(
         async (connection, token) =>
         {
-            var active = await connection.ReadRowsAsync(FencesSql.LockMesh, [], row => row.IsDBNull(0) ? Guid.Empty : row.GetGuid(0), token);
+            var active = await connection.ReadRowsAsync(
+                FencesSql.LockMesh, [], row => row.IsDBNull(0) ? Guid.Empty : row.GetGuid(0), token);
             if (active.SingleOrDefault() != replaced)
                 return null;
 

@@ -49,7 +49,8 @@ internal sealed partial class Entrance(
             if (standby.CollectTakeover() is { } heir)
                 Remember(new Footing(heir, Guid.Empty, []));
 
-            var answers = await (next is null ? AskAsync(cancellation) : AskAndWatchAsync(cancellation));
+            var isWatchingDatabase = next is not null;
+            var answers = await (isWatchingDatabase ? AskAndWatchAsync(cancellation) : AskAsync(cancellation));
             var step = Admission.Judge(Card, answers, seats);
             if (step != AdmissionStep.Found)
                 standby.End();

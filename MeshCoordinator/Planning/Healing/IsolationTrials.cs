@@ -73,7 +73,7 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
         {
             one.Trial = null;
 
-            // A step between an operator's reopening and its commit has begun such a case again.
+            // An operator's reopening deletes the case, but a step before the commit creates it again, without a failure.
             var isReopened = one.Failures == 0 && one.Proven < _passesAfter;
             if (isReopened || now - one.PausedAt > RememberedPauses * firstPause || _cases.Count > 4 * MeshLimits.IsolationsMax)
                 _cases.Remove(part);

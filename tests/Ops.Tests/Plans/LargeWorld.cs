@@ -70,7 +70,7 @@ internal sealed class LargeWorld : IAsyncDisposable
 
     private readonly NpgsqlDataSource _source;
 
-    // Its own: an open transaction in any database of a server keeps the index entries of deleted rows alive.
+    // The server is not shared, because an open transaction in any of its databases keeps the index entries of deleted rows alive.
     private readonly PostgresServer _server;
 
     private LargeWorld(PostgresServer server) => (_server, _source) =
