@@ -269,6 +269,7 @@ internal sealed partial class GameServerProcess : Process
     {
         var output = _simulation.Output;
         _usage?.Count(output);
+        _mesh.OutputHash.Add(output);
         var now = Clock;
         var last = DiesInTick ? Time.Pick(output.Entries.Count + 1) : int.MaxValue;
         for (var i = 0; i < output.Entries.Count; i++)
