@@ -1,3 +1,5 @@
+using PlanetarySurvival.Simulation.State;
+
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;
@@ -9,6 +11,13 @@ internal partial class ServerNode
     private static readonly TimeSpan MachineTolerance = TimeSpan.FromSeconds(1);
 
     private volatile KeptTime? _worldTime;
+
+    /// <summary>The input of the tick that begins now. For the tick thread.</summary>
+    public TickInput TickInput(long now)
+    {
+        var (date, downtime, lag) = WorldTime(now);
+        return new TickInput(now, date) { Downtime = downtime, Lag = lag, Builds = Builds };
+    }
 
     /// <summary>For the tick thread. Until a leader has told it, this server gets no lease.</summary>
     public (DateTimeOffset Now, TimeSpan Downtime, TimeSpan Lag) WorldTime(long now)

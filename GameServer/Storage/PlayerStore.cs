@@ -13,7 +13,7 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// </summary>
 internal sealed partial class PlayerStore(
     ServerIdentity identity, NpgsqlDataSource database, MigrationGate migrations, RegionRecovery recovery, Leaderboard leaderboard,
-    RemovalOrders removals, ServerMetrics metrics, ILogger<PlayerStore> logger) : BackgroundService
+    RemovalOrders removals, ServerMetrics metrics, ILogger<PlayerStore> logger) : BackgroundService, IStorage
 {
     private readonly PlayerTable _table = new(database, identity.Name, identity.Incarnation);
     private readonly DirectiveTables _directives = new(database);

@@ -28,7 +28,7 @@ internal sealed class Rehearsal
     private const long MicrosecondsPerTick = 11_111;
 
     private readonly Planet _planet;
-    private readonly Simulation.Simulation[] _servers;
+    private readonly Host[] _servers;
     private readonly List<RegionView> _regions;
     private ulong _revision;
 
@@ -42,11 +42,11 @@ internal sealed class Rehearsal
         var spawns = Enumerable.Range(1, Walkers).Select(walker => RegionId.At(planet.SpawnPlace(new PlayerId((ulong)walker))));
         _regions = [.. spawns.Distinct().Select((region, i) => Assign(region, epoch: 1, _servers[i % 2]))];
 
-        Simulation.Simulation Server(string name) =>
-            new(name, Guid.NewGuid(), planet, new SimulationOptions(), new TerrainOptions { RadiusMetres = 2, ChunksMax = 64 }, game);
+        Host Server(string name) => new(
+            this, new(name, Guid.NewGuid(), planet, new SimulationOptions(), new TerrainOptions { RadiusMetres = 2, ChunksMax = 64 }, game));
     }
 
-    public IEnumerable<SimulationStatus> Statuses => _servers.Select(server => server.Status);
+    public IEnumerable<SimulationStatus> Statuses => _servers.Select(server => server.Simulation.Status);
 
     public int Snapshots { get; private set; }
 
@@ -63,9 +63,9 @@ internal sealed class Rehearsal
     {
         foreach (var server in _servers)
         {
-            server.JournalBegun();
-            server.PeerUp(Other(server).World.Server, Other(server).World.Incarnation);
-            server.ActivateGame();
+            server.Simulation.JournalBegun();
+            server.Link(Other(server));
+            server.Simulation.ActivateGame();
         }
 
         PublishMap();
@@ -87,7 +87,7 @@ internal sealed class Rehearsal
     // With enough structures for the code that takes over many at once.
     private void BuildTown()
     {
-        var region = _servers[0].World.Regions[0];
+        var region = _servers[0].Simulation.World.Regions[0];
         var kinds = GameContent.Standard.Structures;
         var (east, north) = (Math.Sign(region.Id.Centre.X), Math.Sign(region.Id.Centre.Z));
         for (var i = 0; i <= KnownStructures.ChangesMax; i++)
@@ -109,8 +109,8 @@ internal sealed class Rehearsal
             {
                 var ticket = new Ticket(
                     new PlayerId((ulong)walker), 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, Standby: server != _servers[0],
-                    server.World.Server, $"walker {walker}");
-                server.ClientConnected(walker, ticket, ConnectReason.Join);
+                    server.Name, $"walker {walker}");
+                server.Simulation.ClientConnected(walker, ticket, ConnectReason.Join);
             }
         }
     }
@@ -122,11 +122,10 @@ internal sealed class Rehearsal
         PublishMap();
     }
 
-    private void Step(Simulation.Simulation server, uint tick)
+    private void Step(Host host, uint tick)
     {
         var now = tick * MicrosecondsPerTick;
-        foreach (var region in server.Status.Regions)
-            server.LeaseAnswered(new LeaseGrant(region.Region, region.Epoch, LeaseAnswer.Granted, now));
+        var server = host.Simulation;
         foreach (var (region, epoch) in server.Status.Expected)
             server.LeaseAnswered(new LeaseGrant(region, epoch, LeaseAnswer.Reserved, now));
 
@@ -145,10 +144,9 @@ internal sealed class Rehearsal
                 server.ClientMessage(walker, packet[..GroundHeld.Write(packet, [])]);
         }
 
-        server.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(now));
-        Deliver(server);
-        Other(server).React(now);
-        Deliver(Other(server));
+        host.Tick(now, DateTimeOffset.UnixEpoch.AddMicroseconds(now));
+        Other(host).Simulation.React(now);
+        Other(host).Loop.HandOut();
     }
 
     private static PlayerAction ActionOf(Player player, uint sequence) => (sequence % 100) switch
@@ -161,73 +159,38 @@ internal sealed class Rehearsal
 
     private static Material MostCarried(Player player) => (Material)Enumerable.Range(0, Inventory.MaterialCount).MaxBy(i => player.Inventory[i]);
 
-    private void Deliver(Simulation.Simulation server)
-    {
-        var output = server.Output;
-        foreach (var entry in output.Entries)
-        {
-            var bytes = output.Bytes(entry);
-            if (entry.Connection == OutputEntry.Journal && JournalRecord.TryRead(bytes, out var record))
-                server.JournalWritten(record.Region, record.Epoch, record.Number);
-            else if (entry.Peer is not null)
-                Other(server).PeerMessage(server.World.Server, server.World.Incarnation, bytes);
-            else if (bytes is [(byte)MessageKind.Snapshot, ..])
-                Snapshots++;
-        }
-
-        var requests = output.Requests.ToArray();
-        output.Clear();
-        foreach (var request in requests)
-            Answer(server, request);
-    }
-
-    private void Answer(Simulation.Simulation server, SimulationRequest request)
-    {
-        switch (request)
-        {
-            // All are loaded into one region, so those who stand in another are transferred at once.
-            case LoadPlayer load:
-                server.PlayerLoaded(new PlayerLoad(load.Connection, load.Player, load.Session, LoadOutcome.Claimed, 1, _regions[0].Region, null, default));
-                break;
-            case LoadRegion load:
-                server.RegionLoaded(new RegionLoad(load.Region, load.Epoch, SaveOutcome.Committed, IsNew: true, [], []));
-                break;
-            case SaveRegion save:
-                server.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
-                break;
-            case LoadDirectives load:
-                server.DirectivesLoaded(new DirectivesLoad(load, new Directives()));
-                break;
-            case ProbeDatabase:
-                server.DatabaseProbed(new DatabaseProbed([]));
-                break;
-            case GenerateChunk { Blank: var chunk }:
-                chunk.Generate(_planet);
-                server.ChunkGenerated(chunk);
-                break;
-            case ReleaseRegion release:
-                _regions[_regions.FindIndex(view => view.Region == release.Region)] = Assign(release.Region, release.Epoch + 1, Other(server));
-                PublishMap();
-                break;
-            case RegionTakenOver promotion:
-                PlayersPromoted += promotion.Players;
-                break;
-        }
-    }
-
     private void PublishMap()
     {
-        var servers = _servers.Select(server => new ServerView(server.World.Server, server.World.Incarnation, true, true, "localhost", 1, ""));
+        var servers = _servers.Select(server => new ServerView(server.Name, server.Incarnation, true, true, "localhost", 1, ""));
         var map = new MeshView(++_revision, servers, [.. _regions]);
         foreach (var server in _servers)
-            server.MapChanged(map);
+            server.Simulation.MapChanged(map);
     }
 
-    private RegionView Assign(RegionId region, ulong epoch, Simulation.Simulation owner) => new(
-        region, epoch, owner.World.Server, owner.World.Incarnation, Other(owner).World.Server, Other(owner).World.Incarnation,
+    private RegionView Assign(RegionId region, ulong epoch, Host owner) => new(
+        region, epoch, owner.Name, owner.Incarnation, Other(owner).Name, Other(owner).Incarnation,
         BackupSynced: true, Open: true, Moving: false);
 
-    private Simulation.Simulation Other(Simulation.Simulation server) => server == _servers[0] ? _servers[1] : _servers[0];
+    private Host Other(Host server) => server == _servers[0] ? _servers[1] : _servers[0];
+
+    private sealed class Host(Rehearsal rehearsal, Simulation.Simulation simulation) : MemoryServer(simulation)
+    {
+        public override void SendToClient(in OutputEntry entry, ReadOnlySpan<byte> message) =>
+            rehearsal.Snapshots += message is [(byte)MessageKind.Snapshot, ..] ? 1 : 0;
+
+        public override void Release(ReleaseRegion request) => Answer(() =>
+        {
+            var index = rehearsal._regions.FindIndex(view => view.Region == request.Region);
+            rehearsal._regions[index] = rehearsal.Assign(request.Region, request.Epoch + 1, rehearsal.Other(this));
+            rehearsal.PublishMap();
+        });
+
+        public override void Record(Happening happening) => rehearsal.PlayersPromoted += (happening as RegionTakenOver)?.Players ?? 0;
+
+        // All are loaded into one region, so those who stand in another are transferred at once.
+        protected override PlayerLoad Read(LoadPlayer request) =>
+            new(request.Connection, request.Player, request.Session, LoadOutcome.Claimed, 1, rehearsal._regions[0].Region, null, default);
+    }
 
     private sealed class EmptyGame : IGame
     {

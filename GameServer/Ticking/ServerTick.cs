@@ -11,39 +11,25 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 
-/// <summary>
-/// One tick of the process: what has arrived goes in, the simulation makes a step, what it wants goes out. Nothing here waits or takes a
-/// lock that others hold for long.
-/// </summary>
+/// <summary>Runs the <see cref="ServerLoop"/> on the process's sockets, database and clock. Nothing here waits for another thread.</summary>
 internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
     StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics,
-    ServerNode node, TrailFile trail, LoginQueue logins, ReportStore reports)
+    ServerNode node, TrailFile trail, LoginQueue logins, ReportStore reports) : IServerHost
 {
-    /// <summary>The whole tick, in order.</summary>
+    private long _handOutAt;
+
+    public IStorage Storage => storage;
+
+    private ServerLoop Loop => field ??= new(simulation, this, governor, logins);
+
     public void Run(long nowMicroseconds)
     {
         trail.Follow(mesh.Map);
         game.DrainInto(simulation);
-        DrainMesh();
-        storage.DrainInto(simulation);
-        journal.DrainInto(simulation);
-        terrain.DrainInto(simulation);
-        connections.DrainInto(simulation);
-        announcements.DrainInto(simulation);
-        kicks.DrainInto(simulation);
-        reports.DrainInto(simulation);
-        if (logins.TakeSeatsShort() is > 0 and var seats)
-            simulation.FreeSeats(seats);
-        governor.Step(Math.Max(meter.Busy, connections.SenderBusy), simulation.PlayerCount);
-        simulation.SnapshotInterval = governor.SnapshotInterval;
-        simulation.Overload = governor.Overload;
-        var (date, downtime, lag) = node.WorldTime(nowMicroseconds);
-        simulation.World.Downtime = downtime;
-        simulation.World.Lag = lag;
-        simulation.World.Builds = node.Builds;
-        simulation.Step(nowMicroseconds, date);
+        Loop.Drain();
+        Loop.Step(node.TickInput(nowMicroseconds), Math.Max(meter.Busy, connections.SenderBusy));
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);
         HandOut();
         watch.Check();
@@ -54,7 +40,7 @@ internal sealed class ServerTick(
     /// <summary>Between two ticks, when a peer has sent something that players are waiting for.</summary>
     public void React(long nowMicroseconds)
     {
-        DrainMesh();
+        Loop.DrainMesh();
         simulation.React(nowMicroseconds);
         HandOut();
     }
@@ -66,103 +52,58 @@ internal sealed class ServerTick(
         HandOut();
     }
 
-    /// <summary>Peers first: after a pause, the end of a migrating region's log waits together with the map that would make it outdated.</summary>
-    private void DrainMesh()
+    public void DrainPeers() => peers.DrainInto(simulation);
+
+    public void DrainCoordinators() => mesh.DrainInto(simulation);
+
+    public void DrainStorage()
     {
-        peers.DrainInto(simulation);
-        mesh.DrainInto(simulation);
+        storage.DrainInto(simulation);
+        journal.DrainInto(simulation);
+        terrain.DrainInto(simulation);
     }
 
-    private void HandOut()
+    public void DrainClients()
     {
-        var output = simulation.Output;
-
-        var now = MonotonicClock.NowMicroseconds;
-        var entries = output.Entries;
-        for (var i = 0; i < entries.Count; i++)
-        {
-            var entry = entries[i];
-            if (entry.Connection == OutputEntry.Journal)
-                journal.Add(output.Bytes(entry));
-            else if (!node.MayLeave(entry, now))
-                metrics.PacketDropped(DropReason.PermissionGone);
-            else if (entry.Peer is null)
-                connections.Send(entry.Connection, output.Bytes(entry), entry.Delivery, entry.Deadline);
-            else
-                peers.Send(entry.Peer, output.Bytes(entry));
-        }
-
-        foreach (var request in output.Requests)
-            HandOut(request);
-
-        journal.Wake();
-        peers.Flush();
-        connections.Flush();
-        output.Clear();
+        connections.DrainInto(simulation);
+        announcements.DrainInto(simulation);
+        kicks.DrainInto(simulation);
+        reports.DrainInto(simulation);
     }
 
-    private void HandOut(SimulationRequest request)
+    public bool MayLeave(in OutputEntry entry)
     {
-        switch (request)
-        {
-            case DisconnectClient disconnect:
-                connections.Disconnect(disconnect);
-                break;
-            case OfferStandby offer:
-                connections.Offer(offer);
-                break;
-            case LoadPlayer load:
-                storage.Request(load);
-                break;
-            case LoadRegion load:
-                storage.Request(load);
-                break;
-            case LoadChunks load:
-                storage.Request(load);
-                break;
-            case LoadDirectives load:
-                storage.Request(load);
-                break;
-            case CollectParcels collect:
-                storage.Request(collect);
-                break;
-            case FinishTeleport finish:
-                storage.Request(finish);
-                break;
-            case StoreReport report:
-                reports.Request(report);
-                break;
-            case ProbeDatabase probe:
-                storage.Request(probe);
-                break;
+        if (node.MayLeave(entry, _handOutAt))
+            return true;
 
-            case TransferFailed:
-                metrics.TransferEnded(arrived: false, milliseconds: 0);
-                break;
-
-            case Expired expired:
-                metrics.Expired(expired.Name, expired.Count, expired.IsItem);
-                break;
-            case SaveRegion save:
-                storage.Request(save);
-                break;
-            case GenerateChunk generate:
-                terrain.Request(generate);
-                break;
-            case ReleaseRegion release:
-                releases.TryAdd(release);
-                break;
-            case Happening happening:
-                Tell(happening);
-                break;
-            default:
-                throw new InvalidOperationException($"No handler is defined for the simulation request {request.GetType().Name}.");
-        }
+        metrics.PacketDropped(DropReason.PermissionGone);
+        return false;
     }
 
-    private void Tell(Happening happening)
+    public void SendToClient(in OutputEntry entry, ReadOnlySpan<byte> message) =>
+        connections.Send(entry.Connection, message, entry.Delivery, entry.Deadline);
+
+    public void SendToPeer(string peer, ReadOnlySpan<byte> frame) => peers.Send(peer, frame);
+
+    public void AppendToJournal(ReadOnlySpan<byte> record) => journal.Add(record);
+
+    public void Disconnect(DisconnectClient request) => connections.Disconnect(request);
+
+    public void Offer(OfferStandby request) => connections.Offer(request);
+
+    public void Store(StoreReport request) => reports.Request(request);
+
+    public void Generate(GenerateChunk request) => terrain.Request(request);
+
+    public void Release(ReleaseRegion request) => releases.TryAdd(request);
+
+    public void Record(Happening happening)
     {
-        if (happening is not HandlerFailed { IsRepeat: true })
+        if (happening is TransferFailed)
+            metrics.TransferEnded(arrived: false, milliseconds: 0);
+        if (happening is Expired expired)
+            metrics.Expired(expired.Name, expired.Count, expired.IsItem);
+        if (happening is not (HandlerFailed { IsRepeat: true } or TransferFailed or Expired))
             chronicle.Add(happening);
         if (happening is HandlerFailed failed)
             metrics.HandlerFailed(failed.Handler);
@@ -177,5 +118,18 @@ internal sealed class ServerTick(
 
         transfers.Add(transfer);
         metrics.TransferEnded(transfer.Arrived, TransferLog.Milliseconds(transfer));
+    }
+
+    public void Flush()
+    {
+        journal.Wake();
+        peers.Flush();
+        connections.Flush();
+    }
+
+    private void HandOut()
+    {
+        _handOutAt = MonotonicClock.NowMicroseconds;
+        Loop.HandOut();
     }
 }

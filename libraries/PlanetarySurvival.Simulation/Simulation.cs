@@ -176,27 +176,11 @@ public sealed class Simulation
     /// <summary>The name of the game's handler that runs now. Another thread can read it to say why a tick does not end.</summary>
     public string? RunningHandler => _game.Transaction?.Running;
 
-    /// <summary>Ticks between two snapshots to a client; more than 1 on a busy server. For the thread that steps.</summary>
-    public int SnapshotInterval
-    {
-        get => _snapshots.Interval;
-        set => _snapshots.Interval = value;
-    }
-
     /// <summary>Threads that help to build the snapshots of a crowd; null for none.</summary>
     public ISnapshotWorkers? SnapshotWorkers
     {
         get => _snapshots.Workers;
         set => _snapshots.Workers = value;
-    }
-
-    /// <summary>
-    /// The load that remains at the longest <see cref="SnapshotInterval"/>; 0 at a shorter one. For the thread that steps.
-    /// </summary>
-    public double Overload
-    {
-        get => _world.Overload;
-        set => _world.Overload = value;
     }
 
     /// <summary>The players in this server's regions. For the thread that steps.</summary>
@@ -215,16 +199,9 @@ public sealed class Simulation
     public ulong RosterFingerprint => _board.RosterFingerprint;
 
     /// <summary>One tick: 1/90 s.</summary>
-    /// <param name="nowMicroseconds">The lease clock.</param>
-    /// <param name="time">The time of day.</param>
-    public void Step(long nowMicroseconds, DateTimeOffset time)
+    internal void Step(in TickInput input)
     {
-        _world.Tick++;
-        _world.Now = nowMicroseconds;
-        _world.TickTimes.Add(_world.Tick, nowMicroseconds);
-        _world.Date = time;
-        _world.StopPhase = _stopPhase;
-        _world.Time = time.ToUnixTimeMilliseconds() * Base.TicksPerSecond / 1000;
+        _world.BeginTick(input, _stopPhase);
         for (byte stage = 1; stage <= _stages.Length; stage++)
         {
             _world.Trail.BeginStage(stage);

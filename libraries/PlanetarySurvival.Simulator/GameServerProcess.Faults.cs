@@ -66,11 +66,8 @@ internal sealed partial class GameServerProcess
     {
         try
         {
-            var (date, downtime, lag) = _mesh.Script is { UsesTrueTime: true } ? (Time.Date, default, default) : _node.WorldTime(now);
-            World.Downtime = downtime;
-            World.Lag = lag;
-            World.Builds = _node.Builds;
-            _simulation.Step(now, date + _mesh.Skipped);
+            var input = _mesh.Script is { UsesTrueTime: true } ? new(now, Time.Date) { Builds = _node.Builds } : _node.TickInput(now);
+            _loop.Step(input with { Date = input.Date + _mesh.Skipped, SnapshotInterval = SnapshotInterval }, load: 0);
             return true;
         }
         catch (Poison.StrikeException strike) when (World.Trail.Freeze())

@@ -31,8 +31,10 @@ internal sealed partial class GameServerProcess
         _arrived.Enqueue(_simulation.JournalBegun);
     }
 
-    private void Write(ReadOnlySpan<byte> record)
+    public void AppendToJournal(ReadOnlySpan<byte> record)
     {
+        _entriesLeft--;
+        _mesh.Ledger.Logged(this, record);
         if (_hasFailed)
             return;
 
@@ -45,7 +47,7 @@ internal sealed partial class GameServerProcess
         }
     }
 
-    private void Flush()
+    public void Flush()
     {
         if (_isFlushing || !_disk.HasUnflushed || _mesh.Script is { DisksAnswer: false })
             return;

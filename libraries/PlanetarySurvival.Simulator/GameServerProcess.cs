@@ -4,8 +4,10 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
@@ -14,7 +16,7 @@ using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>
-/// A game server: the real simulation, node and tick schedule, driven by a timeline instead of threads.
+/// A game server: the real loop, simulation, node and tick schedule, driven by a timeline instead of threads.
 /// </summary>
 internal sealed partial class GameServerProcess : Process
 {
@@ -25,6 +27,7 @@ internal sealed partial class GameServerProcess : Process
 
     private readonly WholeMesh _mesh;
     private readonly Simulation.Simulation _simulation;
+    private readonly ServerLoop _loop;
     private readonly TickSchedule _schedule;
     private readonly MutableNode _node;
     private readonly ServerUsage? _usage;
@@ -43,6 +46,7 @@ internal sealed partial class GameServerProcess : Process
         _mesh = mesh;
         Incarnation = incarnation;
         _simulation = new Simulation.Simulation(name, Incarnation, mesh.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild());
+        _loop = new ServerLoop(_simulation, this, new LoadGovernor(), new LoginQueue(Machine));
         _simulation.World.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
         MeshTime = new MeshClock(Machine, UnseenMeters.Factory, NullLogger<MeshClock>.Instance);
         _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases, MeshTime);
@@ -80,6 +84,9 @@ internal sealed partial class GameServerProcess : Process
 
     /// <summary>It is interrupted between its next question for permission and the answer, for so long.</summary>
     public long StopsInHeartbeatFor { get; set; }
+
+    /// <summary>The snapshot interval that it keeps at any load.</summary>
+    public int SnapshotInterval { get; set; }
 
     /// <summary>The next tick is its last, and only some of its messages leave.</summary>
     public bool DiesInTick { get; set; }
@@ -210,9 +217,7 @@ internal sealed partial class GameServerProcess : Process
     {
         _tickedAt = Time.Now;
         var (began, computed) = (ServerUsage.Clock, _computed);
-        Drain(_fromPeers);
-        _inbox.DrainInto(_simulation);
-        Drain(_arrived);
+        _loop.Drain();
         if (_mesh.Lacks(Rule.HandOverIsConfirmed))
             World.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
         _mesh.Ledger.Check(this);
@@ -248,8 +253,7 @@ internal sealed partial class GameServerProcess : Process
         if (_hasLastTickRun || !IsTicking || _simulation.Output.Entries.Count > 0)
             return;
 
-        Drain(_fromPeers);
-        _inbox.DrainInto(_simulation);
+        _loop.DrainMesh();
         _mesh.Ledger.Check(this);
         _simulation.React(Clock);
         _mesh.Ledger.Check(this);
@@ -265,156 +269,6 @@ internal sealed partial class GameServerProcess : Process
         }
     }
 
-    private void HandOut()
-    {
-        var output = _simulation.Output;
-        _usage?.Count(output);
-        _mesh.OutputHash.Add(output);
-        var now = Clock;
-        var last = DiesInTick ? Time.Pick(output.Entries.Count + 1) : int.MaxValue;
-        for (var i = 0; i < output.Entries.Count; i++)
-        {
-            var entry = output.Entries[i];
-            if (entry.Connection == OutputEntry.Journal || (entry.Peer is not null && !World.HasJournal))
-                _mesh.Ledger.Logged(this, output.Bytes(entry));
-            if (entry.Connection == OutputEntry.Journal)
-            {
-                Write(output.Bytes(entry));
-                continue;
-            }
-
-            if (i >= last || !_node.MayLeave(entry, now))
-                continue;
-
-            var bytes = output.Bytes(entry).ToArray();
-            if (entry.Peer is null)
-            {
-                if (_clients.TryGetValue(entry.Connection, out var client))
-                    client.ToClient(bytes, entry.Delivery);
-            }
-            else if (_links.TryGetValue(entry.Peer, out var link) && _mesh.Script?.Carries(this, entry.Peer, bytes) != false)
-            {
-                _mesh.Observer.Sent(this, bytes);
-                link.Send(this, bytes);
-                if (bytes[0] == (byte)PeerFrameKind.HandOver && HandOver.Read(bytes)!.To == entry.Peer && _mesh.AtNextHandOver is { } strike)
-                {
-                    _mesh.AtNextHandOver = null;
-                    strike(this, link.Other(this));
-                }
-
-                if (Carelessness.Answer(_mesh, bytes) is { } answer)
-                    PeerFrame(link, link.Other(this), answer);
-            }
-        }
-
-        foreach (var request in output.Requests)
-        {
-            if (!DiesInTick || Time.Chance(0.5))
-                Handle(request);
-        }
-
-        output.Clear();
-        Flush();
-        if (DiesInTick)
-            Die();
-    }
-
     /// <summary>Before the next tick, evicts half of the edited chunks, although players are near them.</summary>
     public void EvictTerrain() => _arrived.Enqueue(() => World.Ground.Chunks.Where(_ => Time.Chance(0.5)).ToList().ForEach(_simulation.Paging.Evict));
-
-    private void Handle(SimulationRequest request)
-    {
-        if (request is Happening happening)
-            _mesh.Script?.Happenings.Add(happening);
-        switch (request)
-        {
-            case DisconnectClient disconnect:
-                if (_clients.Remove(disconnect.Connection, out var left))
-                    left.End(disconnect.Reason);
-                break;
-            case OfferStandby offer:
-                if (_clients.TryGetValue(offer.Connection, out var client))
-                    client.Offer(offer);
-                break;
-            case LoadPlayer load:
-                _mesh.Database.Ask(this, () => _mesh.Database.Claim(load, Incarnation), answer => _arrived.Enqueue(() => _simulation.PlayerLoaded(
-                    answer ?? new PlayerLoad(load.Connection, load.Player, load.Session, LoadOutcome.Failed, 0, default, null, default))));
-                break;
-            case LoadRegion load:
-                _mesh.Database.Ask(this, () => _mesh.Database.Load(load, Incarnation), answer => Complete(
-                    answer ?? new RegionLoad(load.Region, load.Epoch, SaveOutcome.Failed, false, [], [])));
-                break;
-            case LoadChunks load:
-                _mesh.Database.Ask(
-                    this, () => _mesh.Database.Read(load.Chunks), rows => _arrived.Enqueue(() => _simulation.ChunksLoaded(new ChunksLoad(load, rows))));
-                break;
-            case HandlerLogged line:
-                _mesh.Time.Tell($"{line.Handler} on {line.Entity}: {line.Text}");
-                break;
-            case HandlerFailed { Cause: Deliveries.InjectedFailure }:
-                _mesh.Count("handlers failed by the simulator");
-                break;
-            case HandlerFailed { Cause: HandlerOverrunException } when _mesh.Game!.HasEndlessHandlers:
-                _mesh.Count("endless handlers");
-                break;
-            case HandlerFailed failed:
-                _mesh.Observer.Fail($"the handler {failed.Handler} failed on {failed.Entity}: {failed.Cause}");
-                break;
-            case ReplicaUnreadable replica:
-                _mesh.Observer.Fail($"{Name} cannot read the log of {replica.Region} from {replica.Owner}");
-                break;
-            case ChunkNotLoaded missing when _mesh.Script is null:
-                _mesh.Observer.Fail($"{Name} finds no readable row of the paged-out chunk {missing.Chunk}");
-                break;
-            case SaveRegion save:
-                _mesh.Database.Ask(this, () => _mesh.Database.Save(save, Name, Incarnation), answer => _arrived.Enqueue(() => _simulation.RegionSaved(
-                    answer ?? new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Failed, []))));
-                break;
-            case ProbeDatabase probe:
-                _mesh.Database.Ask(
-                    this, () => _mesh.Database.Probe(probe), answer => _arrived.Enqueue(() => _simulation.DatabaseProbed(answer ?? new DatabaseProbed(null))));
-                break;
-
-            case CheckpointLost lost:
-                _mesh.CheckpointLost(this, lost);
-                break;
-
-            case DependencyDropped dropped:
-                _mesh.DependencyDropped(this, dropped);
-                break;
-
-            case LoadDirectives load:
-                _mesh.Database.Ask(
-                    this, () => _mesh.Teleports.Read(load), answer => _arrived.Enqueue(() => _simulation.DirectivesLoaded(new DirectivesLoad(load, answer))));
-                break;
-            case CollectParcels collect:
-                _mesh.Database.Ask(this, () => _mesh.Database.Parcels.Collect(collect), rows => _arrived.Enqueue(
-                    () => _simulation.ParcelsCollected(new(collect, rows))));
-                break;
-            case StoreReport report:
-                _mesh.Database.Ask(this, () => _mesh.Database.Store(report), stored => _arrived.Enqueue(
-                    () => _simulation.ReportEnded(report, stored is null ? ReportOutcome.Unavailable : ReportOutcome.Stored)));
-                break;
-            case FinishTeleport finish:
-                _mesh.Database.Ask(this, () => _mesh.Teleports.Finish(finish), _ => { });
-                break;
-            case GenerateChunk { Blank: var chunk }:
-                Later(Time.Between(Timeline.Millisecond, 50 * Timeline.Millisecond), () =>
-                {
-                    ThinWorld.Generate(chunk, _mesh.Planet);
-                    _arrived.Enqueue(() => _simulation.ChunkGenerated(chunk));
-                });
-                break;
-            case ReleaseRegion release:
-                Time.Tell($"{Name} releases {release.Region} at epoch {release.Epoch}");
-                _releases.TryAdd(release);
-                break;
-            case TransferTaken taken:
-                _mesh.Observer.Taken(this, taken);
-                break;
-            case TransferEnded ended:
-                _mesh.Observer.Ended(this, ended);
-                break;
-        }
-    }
 }

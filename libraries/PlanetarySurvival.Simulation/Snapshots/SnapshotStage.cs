@@ -20,11 +20,6 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
     private readonly Scene _scene = collector.Scene;
     private readonly SnapshotBatch _batch = new(world, collector.Scene);
 
-    /// <summary>
-    /// The ticks between two snapshots that the server's load allows. The clients take turns, so that all ticks cost the same.
-    /// </summary>
-    public int Interval { get; set; } = 1;
-
     public ISnapshotWorkers? Workers { get; set; }
 
     public void Step(bool hasClients)
@@ -52,6 +47,8 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
 
                 var budget = GroundStage.BudgetLeft(client, world.Options.SnapshotBytesPerSecondMax);
                 var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
+
+                // The clients take turns, so that all ticks cost the same.
                 if ((world.Tick + client.Connection) % share.Interval == 0 && !world.HeldPlayers.Contains(player.Id))
                     _batch.Add(player, share);
             }
@@ -74,13 +71,13 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
             SendStatus(client);
     }
 
-    private int IntervalOf(Client client) => client.IsInCrowd ? Math.Max(Interval, 2) : Interval;
+    private int IntervalOf(Client client) => client.IsInCrowd ? Math.Max(world.SnapshotInterval, 2) : world.SnapshotInterval;
 
     private void SendStatus(Client client)
     {
         var ticks = world.Tick < ProtocolLimits.TickRate ? ProtocolLimits.TickRate : world.TickTimes.CountSince(world.Now - 1_000_000);
         ticks = ticks < TicksPerSecondMin ? ticks : ProtocolLimits.TickRate;
-        var status = new ServerStatus((byte)ticks, (byte)(ticks / Interval), client.LimitedTicks > LimitedTicksMax);
+        var status = new ServerStatus((byte)ticks, (byte)(ticks / world.SnapshotInterval), client.LimitedTicks > LimitedTicksMax);
         if (status != client.Status)
             world.Output.CommitClient(client.Connection, status.Write(world.Output.Reserve(ServerStatus.Size)), Delivery.Reliable);
         client.Status = status;

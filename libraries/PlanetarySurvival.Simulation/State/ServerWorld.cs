@@ -24,6 +24,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     private OwnedRegions? _dueRegions;
     private Destinations? _destinations;
     private MeshBuilds? _builds;
+    private TickInput _input;
 
     public string Server { get; } = server;
 
@@ -56,11 +57,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>The same, once the world runs it.</summary>
     public GameDefinition? Game { get; set; }
 
-    public MeshBuilds Builds
-    {
-        get => _builds ??= MeshBuilds.Of(BuiltGame);
-        set => _builds = value;
-    }
+    public MeshBuilds Builds => _input.Builds ?? (_builds ??= MeshBuilds.Of(BuiltGame));
 
     public GameContent Content => Game?.Content ?? GameContent.Standard;
 
@@ -98,7 +95,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     public DateTimeOffset Date { get; set; }
 
     /// <summary>The part of <see cref="Date"/> in which the mesh did not run.</summary>
-    public TimeSpan Downtime { get; set; }
+    public TimeSpan Downtime => _input.Downtime;
 
     /// <summary>The time by which entities, item drops and messages expire.</summary>
     public DateTimeOffset RunningTime => Date - Downtime;
@@ -107,7 +104,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     public long RunningMilliseconds => RunningTime.ToUnixTimeMilliseconds();
 
     /// <summary>How far <see cref="Date"/> is behind the mesh's time, as after a gap that no operator has confirmed.</summary>
-    public TimeSpan Lag { get; set; }
+    public TimeSpan Lag => _input.Lag;
 
     /// <summary>The mesh's time, for records that people read.</summary>
     public DateTimeOffset TimeOfDay => Date + Lag;
@@ -147,7 +144,10 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>
     /// The share of a tick's period that the server needs although it has shed all that it can; 0 while it could shed more.
     /// </summary>
-    public double Overload { get; set; }
+    public double Overload => _input.Overload;
+
+    /// <summary>Ticks between two snapshots to a client; more than 1 on a busy server.</summary>
+    public int SnapshotInterval => Math.Max(_input.SnapshotInterval, 1);
 
     /// <summary>When a player last came to one of the regions.</summary>
     public uint ArrivalTick { get; private set; }
@@ -193,6 +193,17 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>What players' clients were refused.</summary>
     public RefusalCounts Refusals;
+
+    public void BeginTick(in TickInput input, StopPhase stopPhase)
+    {
+        _input = input;
+        Tick++;
+        Now = input.Now;
+        TickTimes.Add(Tick, Now);
+        Date = input.Date;
+        StopPhase = stopPhase;
+        Time = Date.ToUnixTimeMilliseconds() * Base.TicksPerSecond / 1000;
+    }
 
     /// <summary>Something that a player's client said was not taken.</summary>
     public void Refuse(Player player, Refusal reason)

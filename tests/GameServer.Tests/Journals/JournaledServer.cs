@@ -8,6 +8,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.Simulation.Recovery;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
@@ -23,6 +24,7 @@ internal sealed class JournaledServer : IAsyncDisposable
     private static readonly WorldPosition s_place = s_planet.SpawnPlace(new PlayerId(1));
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
     private readonly Simulation.Simulation _simulation;
+    private readonly Host _host;
     private readonly int _players;
     private long _tick;
     private int _connected;
@@ -40,6 +42,7 @@ internal sealed class JournaledServer : IAsyncDisposable
             1, [new ServerView("a", incarnation, true, true, "", 1, "")],
             [new RegionView(Region, 1, "a", incarnation, null, default, BackupSynced: false, Open: true, Moving: false)]));
         _players = players;
+        _host = new Host(this);
     }
 
     public RegionId Region { get; }
@@ -83,8 +86,7 @@ internal sealed class JournaledServer : IAsyncDisposable
     private void Tick()
     {
         var now = ++_tick * MicrosecondsPerTick;
-        Journal.DrainInto(_simulation);
-        _simulation.LeaseAnswered(new LeaseGrant(Region, 1, LeaseAnswer.Granted, now));
+        _host.Drain(now);
         if (Owned.IsAuthoritative && _connected < _players)
         {
             var ticket = new Ticket(new PlayerId((ulong)++_connected), 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, false, "a", "x");
@@ -93,35 +95,23 @@ internal sealed class JournaledServer : IAsyncDisposable
 
         foreach (var player in _simulation.World.Players.Values)
             player.Changed = true;
-        _simulation.Step(now, DateTimeOffset.UnixEpoch);
-
-        var output = _simulation.Output;
-        foreach (var entry in output.Entries)
-        {
-            if (entry.Connection == OutputEntry.Journal)
-                Journal.Add(output.Bytes(entry));
-        }
-
-        var requests = output.Requests.ToArray();
-        output.Clear();
-        Journal.Wake();
-        foreach (var request in requests)
-            Answer(request);
+        _host.Step(DateTimeOffset.UnixEpoch);
+        _host.Loop.HandOut();
     }
 
-    private void Answer(SimulationRequest request)
+    private sealed class Host(JournaledServer server) : MemoryServer(server._simulation)
     {
-        switch (request)
+        public override void DrainStorage()
         {
-            case LoadRegion load:
-                _simulation.RegionLoaded(new RegionLoad(load.Region, load.Epoch, SaveOutcome.Committed, IsNew: true, [], []));
-                break;
-            case LoadPlayer load:
-                _simulation.PlayerLoaded(new PlayerLoad(load.Connection, load.Player, load.Session, LoadOutcome.Claimed, 1, Region, s_place, default));
-                break;
-            case SaveRegion save:
-                _simulation.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
-                break;
+            base.DrainStorage();
+            server.Journal.DrainInto(Simulation);
         }
+
+        public override void AppendToJournal(ReadOnlySpan<byte> record) => server.Journal.Add(record);
+
+        public override void Flush() => server.Journal.Wake();
+
+        protected override PlayerLoad Read(LoadPlayer request) =>
+            new(request.Connection, request.Player, request.Session, LoadOutcome.Claimed, 1, server.Region, s_place, default);
     }
 }

@@ -98,7 +98,7 @@ internal static class OpenedWorld
         bool Tick()
         {
             store.DrainInto(simulation);
-            simulation.Step(now += 11_111, time);
+            simulation.Step(new(now += 11_111, time));
             foreach (var load in simulation.Output.Requests.OfType<LoadRegion>())
                 store.Request(load);
             simulation.Output.Clear();

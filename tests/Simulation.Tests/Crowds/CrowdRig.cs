@@ -22,7 +22,6 @@ internal sealed class CrowdRig
     private const int LoginsPerTick = 10;
 
     private readonly Dictionary<PlayerId, WorldPosition> _places = [];
-    private readonly Queue<(Simulation Server, SimulationRequest Request)> _requests = new();
     private readonly string[] _names;
     private readonly Guid[] _incarnations;
     private readonly MeshView _map;
@@ -32,22 +31,22 @@ internal sealed class CrowdRig
     /// <param name="stored">The entities that the regions have.</param>
     public CrowdRig(int servers, SimulationOptions options, EntityRecord[]? stored = null)
     {
-        Storage = new InstantStorage(stored ?? [], _places);
         _names = [.. Enumerable.Range(0, servers).Select(index => $"game-server-{index}")];
         _incarnations = [.. Enumerable.Range(1, servers).Select(number => new Guid(number, 0, 0, new byte[8]))];
         Servers = [.. _names.Select((name, i) => new Simulation(name, _incarnations[i], GameRig.Planet, options, new TerrainOptions()))];
+        Hosts = [.. Enumerable.Range(0, servers).Select(index => new Host(this, index, stored ?? []))];
         BusyTicks = new long[servers];
         var regions = new (int X, int Z)[] { (1, 1), (-1, 1), (1, -1), (-1, -1) }.Select((corner, i) => new RegionView(
             RegionId.At(GameRig.Beside(corner.X, corner.Z), 0), 1, _names[i % servers], _incarnations[i % servers],
             _names[(i + 1) % servers], _incarnations[(i + 1) % servers], BackupSynced: true, Open: true, Moving: false));
         var views = _names.Select((name, i) => new ServerView(name, _incarnations[i], true, true, "127.0.0.1", 7000, ""));
         _map = new MeshView(1, views, regions);
-        foreach (var server in Servers)
+        foreach (var host in Hosts)
         {
-            server.JournalBegun();
-            foreach (var peer in Enumerable.Range(0, servers).Where(peer => Servers[peer] != server))
-                server.PeerUp(_names[peer], _incarnations[peer]);
-            server.MapChanged(_map);
+            host.Simulation.JournalBegun();
+            foreach (var peer in Hosts.Where(peer => peer != host))
+                host.Link(peer);
+            host.Simulation.MapChanged(_map);
         }
 
         Run(30);
@@ -55,7 +54,7 @@ internal sealed class CrowdRig
 
     public Simulation[] Servers { get; }
 
-    public InstantStorage Storage { get; }
+    public RigServer[] Hosts { get; }
 
     public List<Walker> Walkers { get; } = [];
 
@@ -114,24 +113,17 @@ internal sealed class CrowdRig
     {
         Tick++;
         Walkers.ForEach(walker => walker.Step(Tick));
-        for (var left = _requests.Count; left > 0; left--)
-        {
-            var (server, request) = _requests.Dequeue();
-            Storage.Answer(server, request);
-        }
-
         for (var index = 0; index < Servers.Length; index++)
             Step(index);
-        for (var index = 0; index < Servers.Length; index++)
-            HandOut(index);
+        foreach (var host in Hosts)
+            host.Loop.HandOut();
     }
 
     private void Step(int index)
     {
         var server = Servers[index];
         var now = 1_000_000 + Tick * 1_000_000L / ProtocolLimits.TickRate;
-        foreach (var view in _map.Regions.Where(view => view.Owner == _names[index]))
-            server.LeaseAnswered(new LeaseGrant(view.Region, 1, LeaseAnswer.Granted, now, 1_000_000));
+        Hosts[index].Drain(now);
         for (var connection = 1; connection <= Walkers.Count && Tick % TicksPerPathReport == 1; connection++)
             server.ClientPathChanged(connection, new ClientPath(22, (float)LossShare, LinkBytesPerSecond, 0));
 
@@ -142,34 +134,21 @@ internal sealed class CrowdRig
                 server.ClientMessage((int)walker.Id.Value, walker.Packet);
         }
 
-        server.Step(now, DateTimeOffset.UnixEpoch.AddYears(56).AddMicroseconds(now));
+        Hosts[index].Step(DateTimeOffset.UnixEpoch.AddYears(56).AddMicroseconds(now));
         BusyTicks[index] += Stopwatch.GetTimestamp() - began;
     }
 
-    private void HandOut(int index)
+    private sealed class Host(CrowdRig rig, int index, EntityRecord[] stored) : RigServer(rig.Servers[index], stored, rig._places)
     {
-        var server = Servers[index];
-        foreach (var entry in server.Output.Entries)
+        public override void SendToClient(in OutputEntry entry, ReadOnlySpan<byte> message) =>
+            rig.Walkers[entry.Connection - 1].Receive(index, message, rig.Tick + 1);
+
+        public override void SendToPeer(string peer, ReadOnlySpan<byte> frame)
         {
-            var bytes = server.Output.Bytes(entry);
-            if (entry.Peer is not null)
-                Deliver(index, Array.IndexOf(_names, entry.Peer), bytes);
-            else if (entry.Connection != OutputEntry.Journal)
-                Walkers[entry.Connection - 1].Receive(index, bytes, Tick + 1);
-            else if (JournalRecord.TryRead(bytes, out var record))
-                server.JournalWritten(record.Region, record.Epoch, record.Number);
+            var began = Stopwatch.GetTimestamp();
+            base.SendToPeer(peer, frame);
+            rig.BusyTicks[Array.IndexOf(rig._names, peer)] += Stopwatch.GetTimestamp() - began;
         }
-
-        foreach (var request in server.Output.Requests)
-            _requests.Enqueue((server, request));
-        server.Output.Clear();
-    }
-
-    private void Deliver(int from, int to, ReadOnlySpan<byte> frame)
-    {
-        var began = Stopwatch.GetTimestamp();
-        Servers[to].PeerMessage(_names[from], _incarnations[from], frame);
-        BusyTicks[to] += Stopwatch.GetTimestamp() - began;
     }
 }
 

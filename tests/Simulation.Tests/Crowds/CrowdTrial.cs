@@ -41,7 +41,7 @@ internal sealed record CrowdTrial(int Players)
             SnapshotBytesPerSecondMax = BudgetKilobits * 1000 / 8,
         };
         var rig = new CrowdRig(IsOnCorner ? 4 : 2, options) { LinkBytesPerSecond = LinkKilobits * 1000 / 8 };
-        Array.ForEach(rig.Servers, server => server.SnapshotInterval = SnapshotInterval);
+        Array.ForEach(rig.Hosts, host => host.Input = new() { SnapshotInterval = SnapshotInterval });
         rig.Gather(Players, IsOnCorner ? Square.Corner : Square.Inland, HasFarTier, Watchers);
         rig.Run(SettlingTicks);
         return Measure(rig);
@@ -52,10 +52,10 @@ internal sealed record CrowdTrial(int Players)
         var picture = new Picture();
         rig.Walkers.ForEach(walker => walker.Watcher?.Picture = picture);
         var bytes = rig.Walkers.Sum(walker => walker.BytesReceived);
-        var rows = rig.Storage.RowsSaved;
+        var rows = rig.Hosts.Sum(host => host.RowsSaved);
         rig.Run(Seconds * ProtocolLimits.TickRate);
         var kilobits = (rig.Walkers.Sum(walker => walker.BytesReceived) - bytes) * 8 / 1000.0 / Seconds / Players;
-        var rowsPerPlayer = (double)(rig.Storage.RowsSaved - rows) / Seconds / Players;
+        var rowsPerPlayer = (double)(rig.Hosts.Sum(host => host.RowsSaved) - rows) / Seconds / Players;
         return new CrowdResult(
             MeasureTick(rig),
             kilobits,

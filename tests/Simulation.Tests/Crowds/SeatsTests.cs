@@ -41,12 +41,12 @@ public class SeatsTests
     public void An_overloaded_server_stops_walkers_until_it_has_room_again()
     {
         var rig = new CrowdRig(servers: 2, new SimulationOptions());
-        rig.Servers[0].Overload = 0.9;
+        rig.Hosts[0].Input = new() { Overload = 0.9 };
 
         Assert.Equal(3, WalkIn(rig, 3).Count);
         Assert.Equal(0, rig.Servers[0].World.Population);
 
-        rig.Servers[0].Overload = 0.8;
+        rig.Hosts[0].Input = new() { Overload = 0.8 };
         rig.Run(Second);
         Assert.Equal(3, rig.Servers[0].World.Population);
     }

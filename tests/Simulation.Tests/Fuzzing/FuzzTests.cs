@@ -136,7 +136,7 @@ public sealed class FuzzTests
     {
         foreach (var region in server.World.Regions)
             server.LeaseAnswered(new LeaseGrant(region.Id, region.Epoch, LeaseAnswer.Granted, tick * MicrosecondsPerTick));
-        server.Step(tick * MicrosecondsPerTick, DateTimeOffset.UnixEpoch.AddYears(56));
+        server.Step(new(tick * MicrosecondsPerTick, DateTimeOffset.UnixEpoch.AddYears(56)));
         server.Output.Clear();
     }
 

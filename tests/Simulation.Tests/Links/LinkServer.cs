@@ -9,7 +9,7 @@ using PlanetarySurvival.Simulation.Tests.Rules;
 namespace PlanetarySurvival.Simulation.Tests.Links;
 
 /// <summary>A server of a <see cref="LinkRig"/>. Its journal and database answer in the next tick.</summary>
-internal sealed class LinkServer
+internal sealed class LinkServer : RigServer
 {
     private const string Secret = "a secret of the link tests";
 
@@ -18,31 +18,21 @@ internal sealed class LinkServer
     private const long SilenceMicrosMax = 5_000_000;
 
     private readonly LinkRig _rig;
-    private readonly InstantStorage _storage;
     private readonly ServerHandshake _handshake;
     private readonly Dictionary<int, (SealedConnection End, LinkPlayer Player)> _connections = [];
-    private readonly Queue<Action> _answers = new();
     private readonly byte[] _datagram = new byte[TransportLimits.DatagramBytesMax];
     private long _ticksDue;
 
-    public LinkServer(LinkRig rig, int index, SimulationOptions options)
+    public LinkServer(LinkRig rig, int index, SimulationOptions options) : base(
+        new($"game-server-{index}", new Guid(index + 1, 0, 0, new byte[8]), GameRig.Planet, options, new() { RadiusMetres = 8 }, rig.Game),
+        rig.Stored, rig.Places)
     {
         _rig = rig;
-        _storage = new InstantStorage(rig.Stored, rig.Places);
-        Name = $"game-server-{index}";
         Port = (ushort)(7000 + index);
-        Incarnation = new Guid(index + 1, 0, 0, new byte[8]);
-        Simulation = new Simulation(Name, Incarnation, GameRig.Planet, options, new TerrainOptions { RadiusMetres = 8 }, rig.Game);
         _handshake = new ServerHandshake(Name, Incarnation, Secret, new byte[32]);
     }
 
-    public string Name { get; }
-
     public ushort Port { get; }
-
-    public Guid Incarnation { get; }
-
-    public Simulation Simulation { get; }
 
     /// <summary>With 2, it leaves out every other tick.</summary>
     public int TicksPerStep { get; set; } = 1;
@@ -58,7 +48,7 @@ internal sealed class LinkServer
             Simulation.ActivateGame();
         Simulation.JournalBegun();
         foreach (var peer in _rig.Servers.Where(peer => peer != this))
-            Simulation.PeerUp(peer.Name, peer.Incarnation);
+            Link(peer);
         Simulation.MapChanged(_rig.Map);
     }
 
@@ -88,15 +78,31 @@ internal sealed class LinkServer
         if (++_ticksDue % TicksPerStep != 0)
             return;
 
-        foreach (var view in _rig.Map.Regions.Where(view => view.Owner == Name))
-            Simulation.LeaseAnswered(new LeaseGrant(view.Region, 1, LeaseAnswer.Granted, _rig.Micros, 1_000_000));
-        for (var left = _answers.Count; left > 0; left--)
-            _answers.Dequeue()();
-        Extras.ForEach(extra => extra.Step());
-        Simulation.Step(_rig.Micros, _rig.GetUtcNow());
-        HandOut();
+        Tick(_rig.Micros, _rig.GetUtcNow());
         foreach (var (id, (end, player)) in _connections)
             Update(id, end, player);
+    }
+
+    public override void DrainClients() => Extras.ForEach(extra => extra.Step());
+
+    public override void SendToClient(in OutputEntry entry, ReadOnlySpan<byte> message) => Send(entry.Connection, message, entry.Delivery);
+
+    public override void Offer(OfferStandby request) => Answer(() =>
+    {
+        var target = _rig.Servers.Single(peer => peer.Name == request.Server);
+        var (ticket, secret) = target.TicketFor(request.Player, request.Session, standby: true);
+        var bytes = new byte[StandbyOffer.SizeMax];
+        var length = new StandbyOffer(request.Server, request.Host, request.Port, secret, ticket).Write(bytes);
+        Send(request.Connection, bytes.AsSpan(0, length), Delivery.Reliable);
+    });
+
+    public override void Disconnect(DisconnectClient request) =>
+        Answer(() => _connections.GetValueOrDefault(request.Connection).End?.Close(request.Reason, _rig.Micros));
+
+    public override void Record(Happening happening)
+    {
+        if (happening is HandlerFailed failed)
+            throw new InvalidOperationException($"The handler {failed.Handler} failed.", failed.Cause);
     }
 
     private void Admit(ReadOnlySpan<byte> request, LinkPlayer player)
@@ -108,24 +114,6 @@ internal sealed class LinkServer
 
         _connections[(int)admission.Connection] = (admission.Sealed, player);
         Simulation.ClientConnected((int)admission.Connection, admission.Ticket, admission.Reason);
-    }
-
-    private void HandOut()
-    {
-        foreach (var entry in Simulation.Output.Entries)
-        {
-            var bytes = Simulation.Output.Bytes(entry);
-            if (entry.Peer is not null)
-                _rig.Servers.Single(peer => peer.Name == entry.Peer).Simulation.PeerMessage(Name, Incarnation, bytes);
-            else if (entry.Connection != OutputEntry.Journal)
-                Send(entry.Connection, bytes, entry.Delivery);
-            else if (JournalRecord.TryRead(bytes, out var record))
-                Simulation.JournalWritten(record.Region, record.Epoch, record.Number);
-        }
-
-        foreach (var request in Simulation.Output.Requests)
-            _answers.Enqueue(() => Answer(request));
-        Simulation.Output.Clear();
     }
 
     private void Send(int id, ReadOnlySpan<byte> message, Delivery delivery)
@@ -159,26 +147,5 @@ internal sealed class LinkServer
 
         _connections.Remove(id);
         Simulation.ClientDisconnected(id);
-    }
-
-    private void Answer(SimulationRequest request)
-    {
-        switch (request)
-        {
-            case OfferStandby offer:
-                var (ticket, secret) = _rig.Servers.Single(peer => peer.Name == offer.Server).TicketFor(offer.Player, offer.Session, standby: true);
-                var bytes = new byte[StandbyOffer.SizeMax];
-                var length = new StandbyOffer(offer.Server, offer.Host, (ushort)offer.Port, secret, ticket).Write(bytes);
-                Send(offer.Connection, bytes.AsSpan(0, length), Delivery.Reliable);
-                break;
-            case DisconnectClient disconnect when _connections.TryGetValue(disconnect.Connection, out var connection):
-                connection.End.Close(disconnect.Reason, _rig.Micros);
-                break;
-            case HandlerFailed failed:
-                throw new InvalidOperationException($"The handler {failed.Handler} failed.", failed.Cause);
-            default:
-                _storage.Answer(Simulation, request);
-                break;
-        }
     }
 }

@@ -14,7 +14,7 @@ public class NetworkMeterTests
     {
         var network = Measure(RoundTrip(60), server =>
         {
-            server.Simulation.SnapshotInterval = snapshotInterval;
+            server.Input = new() { SnapshotInterval = snapshotInterval };
             server.TicksPerStep = ticksPerStep;
         });
 

@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
@@ -29,7 +30,7 @@ internal sealed class GameRig
     private readonly EntityRecord[] _stored;
     private readonly Dictionary<PlayerId, PlayerLoad> _rows = [];
     private readonly Dictionary<ulong, EntitySave> _savedEntities = [];
-    private readonly Queue<Action> _answers = new();
+    private readonly Host _replica;
     private uint _tick;
 
     public GameRig(
@@ -45,8 +46,10 @@ internal sealed class GameRig
         if (game is not null)
             Owner.ActivateGame();
         Owner.JournalBegun();
-        Owner.PeerUp(ReplicaName, _incarnations[1]);
-        Replica.PeerUp(OwnerName, _incarnations[0]);
+        OwnerHost = new Host(this, Owner);
+        _replica = new Host(this, Replica);
+        OwnerHost.Link(_replica);
+        _replica.Link(OwnerHost);
         var map = new MeshView(
             1, [Server(OwnerName, 0), Server(ReplicaName, 1)],
             _regions.Select(region => new RegionView(region, 1, OwnerName, _incarnations[0], ReplicaName, _incarnations[1], true, true, false)));
@@ -66,6 +69,8 @@ internal sealed class GameRig
     public GameDefinition? Game { get; }
 
     public Simulation Owner { get; }
+
+    public MemoryServer OwnerHost { get; }
 
     public Simulation Replica { get; }
 
@@ -97,8 +102,6 @@ internal sealed class GameRig
 
     /// <summary>Added to the time of day.</summary>
     public TimeSpan Later { get; set; }
-
-    public bool RenewsLeases { get; set; } = true;
 
     /// <summary>Whether the journal and the database take writes.</summary>
     public bool Saves { get; set; } = true;
@@ -153,6 +156,10 @@ internal sealed class GameRig
 
     /// <summary>The units of an item in all entities and messages.</summary>
     public long Units(string item) => Entities.Sum(entity => entity.Items(Game!.Content)[Game.Content.ItemNamed(item).Id]);
+
+    public static RegionLoad Load(LoadRegion request, EntityRecord[] stored) => new(
+        request.Region, request.Epoch, SaveOutcome.Committed, IsNew: false, [],
+        [.. stored.Where(entity => request.Region.Contains(entity.Body.Place)).Select(Row)]);
 
     public static EntitySave Row(EntityRecord entity)
     {
@@ -222,101 +229,71 @@ internal sealed class GameRig
     {
         var now = 1_000_000 + ++_tick * 1_000_000L / ProtocolLimits.TickRate;
         var date = Start.AddMicroseconds(now) + Later;
-        foreach (var region in RenewsLeases ? _regions : [])
-            Owner.LeaseAnswered(new LeaseGrant(region, 1, LeaseAnswer.Granted, now, 1_000_000));
-        for (var left = _answers.Count; left > 0; left--)
-            _answers.Dequeue()();
+        OwnerHost.Drain(now);
         Players.ForEach(player => player.Step());
 
         var (began, allocated) = (Stopwatch.GetTimestamp(), GC.GetAllocatedBytesForCurrentThread());
-        Owner.Step(now, date);
+        OwnerHost.Step(date);
         var (time, bytes) = (Stopwatch.GetElapsedTime(began), GC.GetAllocatedBytesForCurrentThread() - allocated);
         LastTick = (time, bytes, Owner.Output.Requests.Count > 0 || Owner.World.Regions.Exists(region => region.Durability.CheckpointTick == Owner.World.Tick));
-        HandOut();
-        Replica.Step(now, date);
-        foreach (var entry in Replica.Output.Entries)
-            Owner.PeerMessage(ReplicaName, _incarnations[1], Replica.Output.Bytes(entry));
-        Happenings.AddRange(Replica.Output.Requests.OfType<Happening>());
-        Replica.Output.Clear();
+        OwnerHost.Loop.HandOut();
+        _replica.Tick(now, date);
     }
 
-    private void HandOut()
+    private sealed class Host(GameRig rig, Simulation simulation) : MemoryServer(simulation)
     {
-        foreach (var entry in Owner.Output.Entries)
+        public override void SendToClient(in OutputEntry entry, ReadOnlySpan<byte> message) =>
+            rig.Players[entry.Connection - 1].Receive(message);
+
+        public override void AppendToJournal(ReadOnlySpan<byte> record)
         {
-            var bytes = Owner.Output.Bytes(entry);
-            if (entry.Peer is not null)
-                Replica.PeerMessage(OwnerName, _incarnations[0], bytes);
-            else if (entry.Connection != OutputEntry.Journal)
-                Players[entry.Connection - 1].Receive(bytes);
-            else if (Saves && JournalRecord.TryRead(bytes, out var record))
-                Owner.JournalWritten(record.Region, record.Epoch, record.Number);
+            if (rig.Saves)
+                base.AppendToJournal(record);
         }
 
-        foreach (var request in Owner.Output.Requests)
-            _answers.Enqueue(() => Answer(request));
-        Owner.Output.Clear();
-    }
+        public override void Disconnect(DisconnectClient request) => rig.Players[request.Connection - 1].Denied = request.Reason;
 
-    private Directives Read(LoadDirectives load) => new()
-    {
-        Mail = Mail,
-        Teleports = Teleports,
-        Muted = Muted,
-        Removals = Removals,
-        Friends = Friends.ToLookup(pair => pair.Owner, pair => pair.Friend),
-        Copies = [.. load.Subscribed.Select(row => _savedEntities.GetValueOrDefault(row.Id)).Where(row => row.State is not null)],
-    };
+        public override void Record(Happening happening) => rig.Happenings.Add(happening);
 
-    private void Answer(SimulationRequest request)
-    {
-        switch (request)
+        public override void Request(FinishTeleport request) => rig.Teleports.RemoveAll(order => order.Id == request.Id);
+
+        public override void Request(SaveRegion request)
         {
-            case LoadRegion load:
-                EntitySave[] rows = [.. _stored.Where(entity => load.Region.Contains(entity.Body.Place)).Select(Row)];
-                Owner.RegionLoaded(new RegionLoad(load.Region, load.Epoch, SaveOutcome.Committed, IsNew: false, [], rows));
-                break;
-            case LoadPlayer load:
-                Owner.PlayerLoaded(_rows[load.Player] with { Connection = load.Connection, Session = load.Session });
-                break;
-            case FinishTeleport finish:
-                Teleports.RemoveAll(order => order.Id == finish.Id);
-                break;
-            case SaveRegion when !Saves:
-                _answers.Enqueue(() => Answer(request));
-                break;
-            case SaveRegion save:
-                foreach (var row in save.Players)
-                    _rows[row.Player] = Loaded(row);
-                foreach (var row in save.Entities)
-                {
-                    _savedEntities[row.Id] = row;
-                    Parcels.Write(row);
-                }
+            if (!rig.Saves)
+            {
+                Answer(() => Request(request));
+                return;
+            }
 
-                Owner.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
-                break;
-            case ProbeDatabase:
-                Owner.DatabaseProbed(new DatabaseProbed([]));
-                break;
-            case LoadDirectives load:
-                Owner.DirectivesLoaded(new DirectivesLoad(load, Polls ? Read(load) : null));
-                break;
-            case CollectParcels collect:
-                Owner.ParcelsCollected(new ParcelsCollected(collect, Polls ? Parcels.Collect(collect) : null));
-                break;
-            case GenerateChunk { Blank.Id: var chunk }:
-                Owner.ChunkGenerated(ChunkVoxels.Generate(Planet, chunk));
-                break;
-            case DisconnectClient disconnect:
-                Players[disconnect.Connection - 1].Denied = disconnect.Reason;
-                break;
-            case Happening happening:
-                Happenings.Add(happening);
-                break;
+            foreach (var row in request.Players)
+                rig._rows[row.Player] = Loaded(row);
+            foreach (var row in request.Entities)
+            {
+                rig._savedEntities[row.Id] = row;
+                rig.Parcels.Write(row);
+            }
+
+            base.Request(request);
         }
 
-        static PlayerLoad Loaded(PlayerSave row) =>
+        protected override PlayerLoad Read(LoadPlayer request) =>
+            rig._rows[request.Player] with { Connection = request.Connection, Session = request.Session };
+
+        protected override RegionLoad Read(LoadRegion request) => Load(request, rig._stored);
+
+        protected override Directives? Read(LoadDirectives request) => !rig.Polls ? null : new()
+        {
+            Mail = rig.Mail,
+            Teleports = rig.Teleports,
+            Muted = rig.Muted,
+            Removals = rig.Removals,
+            Friends = rig.Friends.ToLookup(pair => pair.Owner, pair => pair.Friend),
+            Copies = [.. request.Subscribed.Select(row => rig._savedEntities.GetValueOrDefault(row.Id)).Where(row => row.State is not null)],
+        };
+
+        protected override ILookup<RegionId, EntitySave>? Read(CollectParcels request) => rig.Polls ? rig.Parcels.Collect(request) : null;
+
+        private static PlayerLoad Loaded(PlayerSave row) =>
             new(0, row.Player, 0, LoadOutcome.Claimed, row.Epoch + 1, row.Region.Around(0), row.Place, row.Inventory, row.Progress)
             {
                 Extension = row.Extension,

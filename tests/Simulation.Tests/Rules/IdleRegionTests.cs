@@ -43,7 +43,7 @@ public sealed class IdleRegionTests
     public void An_idle_region_loses_its_authority_in_the_tick_in_which_its_lease_expires()
     {
         Assert.NotNull(Region.IdleAtNumber);
-        _rig.RenewsLeases = false;
+        _rig.OwnerHost.RenewsLeases = false;
         _rig.RunUntil(() => _rig.Owner.World.Now >= Region.Lease.Deadline.Microseconds);
         Assert.False(Region.IsAuthoritative);
     }

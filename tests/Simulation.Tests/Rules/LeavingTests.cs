@@ -90,9 +90,9 @@ public sealed class LeavingTests
 
         player.IsSilent = true;
         rig.Owner.ClientPathChanged(player.Connection, ClientPath.Unknown with { IsRelaySilent = how == "loses its relay" });
-        rig.RenewsLeases = how != "waits for a lease";
+        rig.OwnerHost.RenewsLeases = how != "waits for a lease";
         rig.Run(2 * Second);
-        rig.RenewsLeases = rig.Saves = true;
+        rig.OwnerHost.RenewsLeases = rig.Saves = true;
         rig.Run(deaths == 0 ? 25 * Second : 0);
         rig.Owner.ClientDisconnected(player.Connection);
 
@@ -128,12 +128,12 @@ public sealed class LeavingTests
     public void A_logout_during_a_pause_counts_when_the_pause_is_over()
     {
         var (rig, player) = Fight();
-        rig.RenewsLeases = false;
+        rig.OwnerHost.RenewsLeases = false;
         rig.Run(2 * Second);
 
         player.Leave();
         rig.Run(Second);
-        rig.RenewsLeases = true;
+        rig.OwnerHost.RenewsLeases = true;
 
         Assert.Equal(1, rig.Rejoin(player).Own<Deaths>().Count);
     }
@@ -142,11 +142,11 @@ public sealed class LeavingTests
     public void The_rules_apply_again_as_soon_as_a_player_plays_after_a_pause()
     {
         var (rig, player) = Fight();
-        rig.RenewsLeases = false;
+        rig.OwnerHost.RenewsLeases = false;
         rig.Run(2 * Second);
         var damage = player.Own<Health>().Damage;
 
-        rig.RenewsLeases = true;
+        rig.OwnerHost.RenewsLeases = true;
         rig.Run(2 * Second);
 
         Assert.True(player.Own<Health>().Damage > damage);

@@ -48,7 +48,7 @@ public sealed class LifetimeTests
     private static void Stop(GameRig rig, TimeSpan downtime)
     {
         rig.Later += downtime;
-        rig.Owner.World.Downtime += downtime;
+        rig.OwnerHost.Input = new() { Downtime = rig.OwnerHost.Input.Downtime + downtime };
         rig.Run(3 * ProtocolLimits.TickRate);
     }
 

@@ -60,12 +60,13 @@ public sealed class ReplacementTests
     {
         var game = Define(game => game.Retire(4).Replaces<Stats, Purse>((old, ref now) => now.Coins = old.Coins));
         var rig = new GameRig(game);
-        rig.Owner.World.Builds = mesh switch
+        var builds = mesh switch
         {
             "has the old components" => MeshBuilds.Of(game) with { Components = ComponentSet.Of(1, 2, 3, 4) },
             "has not recorded the change" => MeshBuilds.Of(game) with { GivenUp = default },
             _ => MeshBuilds.Unknown,
         };
+        rig.OwnerHost.Input = new() { Builds = builds };
         var player = rig.Join(GameRig.Beside(10, 10));
         player.State.Game.Components = [1, 2, 5, 9, 4, 1, 7];
 
@@ -73,7 +74,7 @@ public sealed class ReplacementTests
         Assert.Equal([1, 2, 5, 9, 2, 1, 1, 4, 1, 7], player.State.Game.Components.ToArray());
         Assert.Equal("The handler waits until every server's build knows Purse.", Assert.Single(rig.Lines));
 
-        rig.Owner.World.Builds = MeshBuilds.Of(game);
+        rig.OwnerHost.Input = new() { Builds = MeshBuilds.Of(game) };
         Assert.Equal(ActionRefusal.None, player.Perform(new Earn()));
         Assert.Equal([2, 1, 1, 3, 1, 10], player.State.Game.Components.ToArray());
     }
@@ -93,7 +94,7 @@ public sealed class ReplacementTests
     {
         var game = Define(_ => { });
         var rig = new GameRig(game);
-        rig.Owner.World.Builds = MeshBuilds.Of(game) with { GivenUp = ComponentSet.Of(3) };
+        rig.OwnerHost.Input = new() { Builds = MeshBuilds.Of(game) with { GivenUp = ComponentSet.Of(3) } };
         var player = rig.Join(GameRig.Beside(10, 10));
 
         Assert.Equal((ActionRefusal.TooSoon, ActionRefusal.None), (player.Perform(new Earn()), player.Perform(new Heal())));

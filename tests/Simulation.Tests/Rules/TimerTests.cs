@@ -62,7 +62,8 @@ public sealed class TimerTests
         var rig = new GameRig(Game, [Bell(), .. Pending(Timers.CountMax - 1, new Ring(0))]);
         rig.Join(Meadow);
 
-        rig.Later = rig.Owner.World.Downtime = TimeSpan.FromDays(7);
+        rig.Later = TimeSpan.FromDays(7);
+        rig.OwnerHost.Input = new() { Downtime = rig.Later };
         rig.Run(10);
         Assert.Equal(80, Rung(rig));
         rig.Run(6 * Second);

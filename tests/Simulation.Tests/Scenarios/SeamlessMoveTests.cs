@@ -131,7 +131,7 @@ public class SeamlessMoveTests
         var other = WalkersTests.Walker(mesh, 2);
         mesh.Run(90);
         foreach (var node in mesh.Servers.Values)
-            node.Simulation.SnapshotInterval = 3;
+            node.SnapshotInterval = 3;
         mesh.Run(9);
         var (snapshots, applied) = (client.Snapshots, client.Last.AppliedInput);
 

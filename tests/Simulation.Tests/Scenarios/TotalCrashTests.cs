@@ -133,7 +133,7 @@ public class TotalCrashTests
             var isRead = false;
             for (var end = tick + ticks; tick < end; tick++)
             {
-                simulation.Step(tick * 11_111, DateTimeOffset.UnixEpoch);
+                simulation.Step(new(tick * 11_111, DateTimeOffset.UnixEpoch));
                 isRead |= simulation.Output.Requests.Exists(request => request is LoadRegion);
                 simulation.Output.Clear();
             }

@@ -1,0 +1,21 @@
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>The world's database, as the tick sees it. No method waits: each result reaches the simulation before a later tick.</summary>
+internal interface IStorage
+{
+    void Request(LoadPlayer request);
+
+    void Request(LoadRegion request);
+
+    void Request(LoadChunks request);
+
+    void Request(LoadDirectives request);
+
+    void Request(CollectParcels request);
+
+    void Request(FinishTeleport request);
+
+    void Request(ProbeDatabase request);
+
+    void Request(SaveRegion request);
+}
