@@ -355,7 +355,7 @@ internal sealed partial class PeerLinks : BackgroundService
         var frames = Interlocked.Increment(ref link.InboundFrames);
         var bytes = Interlocked.Add(ref link.InboundBytes, payload.Length);
         _inbound.EnqueueAlways(new PeerEvent(link, PeerEventKind.Frame, payload));
-        if (Simulation.Simulation.IsUrgent(payload.Span[1..]))
+        if (_simulation.IsUrgent(payload.Span[1..]))
             _timer.Wake();
         if (frames <= PeerLimits.InboundFramesMax && bytes <= PeerLimits.InboundBytesMax)
             return true;

@@ -47,6 +47,9 @@ internal sealed class ServerGauges
             "player_refusals_total", () => Refused(simulation.Status.Refusals),
             description: "Client packets, inputs and poses rejected by validation, by reason.");
         meter.CreateObservableCounter(
+            "peer_frames_unreadable_total", () => simulation.World.Frames.Unreadable,
+            description: "Frames from other game servers that were dropped, because their kind is unknown or their fields are malformed.");
+        meter.CreateObservableCounter(
             "player_ticks_without_input_total", () => (long)simulation.Status.TicksWithoutInput,
             description: "Ticks in which an active player had no input, because it was late, lost or not sent yet.");
         meter.CreateObservableCounter(

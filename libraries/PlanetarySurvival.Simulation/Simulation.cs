@@ -95,7 +95,7 @@ public sealed class Simulation
         var vicinity = new Vicinity(_world, _ghosts);
         _idleRegions = new IdleRegions(_world, vicinity);
         _entityLists = new EntityLists(_world);
-        _entities = new EntityCopies(_world, _entityLists, vicinity);
+        _entities = new EntityCopies(_world, vicinity);
         _scene = new SceneCollector(_world, _ghosts, _entities, vicinity);
         _snapshots = new SnapshotStage(_world, _scene);
         _saves = new SaveSchedule(_world);
@@ -149,6 +149,13 @@ public sealed class Simulation
         _directives = new DirectivePoll(
             _world, _sessions, _access, _chat, _teleports, networks, contents, _game, messages, deadlines, subscriptions);
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks, deadlines);
+        IFrameReceiver[] receivers =
+        [
+            _sessions, _transfers, _transferLinks, _ghosts, _entityLists, _entities, _copies, _feeds, _backups, _checkpointRequests,
+            _migrationSource, _migrationTarget, _chat, _errands, _teleports,
+        ];
+        foreach (var receiver in receivers)
+            receiver.Register(_world.Frames);
         _stages =
         [
             _idleRegions.SelectDue, _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step,
@@ -227,9 +234,8 @@ public sealed class Simulation
         _backups.FlushAwaited();
     }
 
-    /// <summary>Whether a peer's frame should be followed by <see cref="React"/> at once.</summary>
-    public static bool IsUrgent(ReadOnlySpan<byte> frame) =>
-        !frame.IsEmpty && (PeerFrameKind)frame[0] is PeerFrameKind.TransferCommit or PeerFrameKind.HandOver or PeerFrameKind.Hurry;
+    /// <summary>Whether a peer's frame should be followed by <see cref="React"/> at once. Any thread may ask.</summary>
+    public bool IsUrgent(ReadOnlySpan<byte> frame) => _world.Frames.IsUrgent(frame);
 
     /// <summary>A client connected and its ticket was good.</summary>
     public void ClientConnected(int connection, in Ticket ticket, ConnectReason reason) => _sessions.Connected(connection, ticket, reason);
@@ -247,7 +253,7 @@ public sealed class Simulation
     public void PeerUp(string peer, Guid peerIncarnation)
     {
         _world.Peers[peer] = peerIncarnation;
-        _idleRegions.WakeAll();
+        _world.Regions.WakeAll();
         _backups.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
@@ -267,94 +273,18 @@ public sealed class Simulation
     /// <summary>A peer's simulation sent something.</summary>
     public void PeerMessage(string peer, Guid peerIncarnation, ReadOnlySpan<byte> frame)
     {
-        if (frame.IsEmpty || _world.Peers.GetValueOrDefault(peer) != peerIncarnation)
+        if (!_world.Peers.TryGetValue(peer, out var linked) || linked != peerIncarnation)
             return;
 
-        switch ((PeerFrameKind)frame[0])
-        {
-            case PeerFrameKind.Replica:
-                using (_world.Trail.Enter(RegionLog.RegionOf(frame)))
-                    _backups.OnReplica(peer, frame);
-                break;
-            case PeerFrameKind.ReplicaAnswer:
-                _backups.OnAnswer(peerIncarnation, frame);
-                break;
-            case PeerFrameKind.Heir:
-                _backups.OnHeir(frame);
-                break;
-            case PeerFrameKind.Stopped:
-                _backups.PeerStopped(peer, peerIncarnation);
-                _idleRegions.WakeAll();
-                break;
-            case PeerFrameKind.CheckpointWanted:
-                _checkpointRequests.OnFrame(frame);
-                break;
-
-            case PeerFrameKind.SuccessorReady:
-                _migrationSource.OnReady(peerIncarnation, frame);
-                break;
-            case PeerFrameKind.HandOver:
-                _migrationTarget.OnHandOver(peerIncarnation, frame);
-                FollowMap();
-                break;
-            case PeerFrameKind.ForwardedInputs or PeerFrameKind.ForwardedRun:
-                _sessions.OnForwardedInputs(frame);
-                break;
-            case PeerFrameKind.LoggedOut:
-                _sessions.OnLoggedOut(frame);
-                break;
-            case PeerFrameKind.TeleportFinished:
-                _teleports.OnFinished(frame);
-                break;
-            case PeerFrameKind.Hurry:
-                break;
-
-            case PeerFrameKind.Ghosts:
-                _ghosts.OnFrame(frame);
-                break;
-            case PeerFrameKind.GhostComponents:
-                _ghosts.OnComponents(frame);
-                break;
-            case PeerFrameKind.Entities:
-                _entities.OnFrame(peer, frame);
-                break;
-            case PeerFrameKind.EntitiesCover:
-                _entities.OnCover(frame);
-                break;
-            case PeerFrameKind.EntitiesConfirmed:
-                _entityLists.OnConfirmed(peer, frame);
-                break;
-            case PeerFrameKind.Errand or PeerFrameKind.ErrandAnswer:
-                _errands.OnFrame(peer, frame);
-                break;
-            case PeerFrameKind.GroundList or PeerFrameKind.Ground:
-                _copies.OnFrame(peer, frame);
-                break;
-            case PeerFrameKind.GroundWanted or PeerFrameKind.GroundGroupWanted:
-                _feeds.OnFrame(peer, frame);
-                break;
-            case PeerFrameKind.Chat or PeerFrameKind.ChatHandOver:
-                _chat.OnFrame(frame);
-                break;
-            case PeerFrameKind.ChatFiltersWanted or PeerFrameKind.ChatFilterCopy:
-                _chat.Filters.OnFrame(peer, frame);
-                break;
-            case PeerFrameKind.HeardLines:
-                _chat.Heard.OnFrame(frame);
-                break;
-            default:
-                _transfers.OnFrame(peer, frame);
-                break;
-        }
+        _world.Frames.Receive(peer, frame);
+        FollowMap();
     }
 
     /// <summary>The coordinator passed on a frame from a server that has no link to this one.</summary>
     public void Relayed(RelayedFrame frame)
     {
-        if (frame.Payload is [(byte)PeerFrameKind.LinkWanted])
-            _transferLinks.Asked(frame.Server);
-        else if (TransferRelay.MayCarry(frame.Payload))
-            _transfers.OnFrame(frame.Server, frame.Payload);
+        if (_world.Frames.MayBeRelayed(frame.Payload))
+            _world.Frames.Receive(frame.Server, frame.Payload);
     }
 
     /// <summary>A newer revision of the map, or other advice with the same.</summary>
@@ -420,7 +350,7 @@ public sealed class Simulation
     public void JournalBegun()
     {
         _world.HasJournal = true;
-        _idleRegions.WakeAll();
+        _world.Regions.WakeAll();
         foreach (var region in _world.Regions)
             region.Log.WriteAll();
     }
@@ -429,7 +359,7 @@ public sealed class Simulation
     public void JournalFailed()
     {
         _world.HasJournal = false;
-        _idleRegions.WakeAll();
+        _world.Regions.WakeAll();
         foreach (var region in _world.Regions)
             region.Log.StopJournal();
     }
@@ -452,10 +382,7 @@ public sealed class Simulation
     public void Shutdown()
     {
         foreach (var peer in _world.Peers.Keys)
-        {
-            Output.Reserve(1)[0] = (byte)PeerFrameKind.Stopped;
-            Output.CommitPeer(peer, 1, Deadline.None);
-        }
+            Output.Send(peer, new ServerStopped(), Deadline.None);
 
         _sessions.Shutdown();
     }
@@ -526,7 +453,7 @@ public sealed class Simulation
             return;
 
         _assignment.Apply(_handOvers.Map());
-        _idleRegions.WakeAll();
+        _world.Regions.WakeAll();
         _migrationTarget.FollowMap();
         _backups.FollowMap();
         _transfers.ForgetReplacedSources();

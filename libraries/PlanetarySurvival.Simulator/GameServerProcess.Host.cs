@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Ticking;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulator;
@@ -44,7 +45,7 @@ internal sealed partial class GameServerProcess : IServerHost, IStorage
 
         _mesh.Observer.Sent(this, bytes);
         link.Send(this, bytes);
-        if (bytes[0] == (byte)PeerFrameKind.HandOver && HandOver.Read(bytes)!.To == peer && _mesh.AtNextHandOver is { } strike)
+        if (PeerFrames.Read<HandOver>(bytes, out _)?.To == peer && _mesh.AtNextHandOver is { } strike)
         {
             _mesh.AtNextHandOver = null;
             strike(this, link.Other(this));

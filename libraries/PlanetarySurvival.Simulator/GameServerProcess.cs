@@ -132,7 +132,7 @@ internal sealed partial class GameServerProcess : Process
             if (_links.GetValueOrDefault(peer.Name) == link)
                 _simulation.PeerMessage(peer.Name, peer.Incarnation, frame);
         });
-        if (_isWoken || !PlanetarySurvival.Simulation.Simulation.IsUrgent(frame))
+        if (_isWoken || !Simulation.IsUrgent(frame))
             return;
 
         _isWoken = true;

@@ -3,6 +3,8 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulator;
@@ -47,32 +49,21 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
     /// <summary>A frame leaves for a peer.</summary>
     public void Sent(GameServerProcess server, ReadOnlySpan<byte> frame)
     {
-        var reader = new WireReader(frame);
-        switch ((PeerFrameKind)reader.Byte())
-        {
-            case PeerFrameKind.Replica:
-                reader.Byte();
-                Acts(server, Region(ref reader), reader.UInt64(), time.Now);
-                break;
-            case PeerFrameKind.Ghosts or PeerFrameKind.Entities:
-                Acts(server, Region(ref reader), reader.UInt64(), time.Now);
-                break;
-            case PeerFrameKind.TransferCommit or PeerFrameKind.EntityCommit:
-                var commit = TransferId.Read(ref reader);
-                Acts(server, commit.Source, commit.Epoch, time.Now);
-                Count(frame);
-                Parcels += frame[0] == (byte)PeerFrameKind.EntityCommit && OldWorld.IsStorage(BitConverter.ToUInt64(frame[^8..])) ? 1 : 0;
-                break;
-            case PeerFrameKind.ReplicaAnswer:
-                Took(server, Region(ref reader), reader.UInt64(), reader.UInt64());
-                break;
-            case PeerFrameKind.TransferClose:
-                _closed.Add(TransferId.Read(ref reader));
-                break;
-            case PeerFrameKind.TransferAnswer:
-                Answered(server, TransferId.Read(ref reader), reader.Byte() != 0);
-                break;
-        }
+        var authority = PeerFrames.Read<ReplicaLog>(frame, out _) is { } log ? (log.Region, log.Epoch)
+            : PeerFrames.Read<GhostStates>(frame, out _) is { } ghosts ? (ghosts.Region, ghosts.Epoch)
+            : PeerFrames.Read<EntityList>(frame, out _) is { } list ? (list.Region, list.Epoch)
+            : PeerFrames.Read<TransferCommit>(frame, out _) is { Id: var id } ? (id.Source, id.Epoch)
+            : default((RegionId Region, ulong Epoch)?);
+        if (authority is var (region, epoch))
+            Acts(server, region, epoch, time.Now);
+        else if (PeerFrames.Read<ReplicaAnswer>(frame, out _) is { } taken)
+            Took(server, taken.Region, taken.Epoch, taken.Number);
+        else if (PeerFrames.Read<EntityCommit>(frame, out _) is { } commit)
+            Sent(server, commit);
+        else if (PeerFrames.Read<TransferClose>(frame, out _) is { } close)
+            _closed.Add(close.Id);
+        else if (PeerFrames.Read<TransferAnswer>(frame, out _) is { } answer)
+            Answered(server, answer.Id, answer.Decision.Arrived);
     }
 
     /// <summary>The database took a statement of an owner.</summary>
@@ -140,14 +131,13 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
         Violation ??= problem;
     }
 
-    private void Count(ReadOnlySpan<byte> commit)
+    private void Sent(GameServerProcess server, in EntityCommit commit)
     {
-        var reader = new WireReader(commit[(1 + TransferId.Size + sizeof(ulong))..]);
-        if (commit[0] == (byte)PeerFrameKind.EntityCommit && EntityFormat.Read(ref reader) is { Motion: not EntityMotion.None } entity)
-            count?.Invoke(!entity.HasBody ? "commits of messages between servers" : "commits of game entities between servers");
+        Acts(server, commit.Id.Source, commit.Id.Epoch, time.Now);
+        Parcels += commit.Payload is TransferPayload.Parcel parcel && OldWorld.IsStorage(parcel.Structure.Value) ? 1 : 0;
+        if (commit.Entity.Motion != EntityMotion.None)
+            count?.Invoke(commit.Entity.HasBody ? "commits of game entities between servers" : "commits of messages between servers");
     }
-
-    private static RegionId Region(ref WireReader reader) => RegionId.TryUnpack(reader.UInt64(), out var region) ? region : default;
 
     private Life Lives(PlayerId player)
     {

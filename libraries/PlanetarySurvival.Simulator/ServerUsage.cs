@@ -15,7 +15,7 @@ internal sealed class ServerUsage
 
     public long BytesToJournal { get; private set; }
 
-    public Dictionary<PeerFrameKind, long> BytesToPeers { get; } = [];
+    public Dictionary<byte, long> BytesToPeers { get; } = [];
 
     /// <summary>Requests to the database, by type.</summary>
     public Dictionary<string, int> Requests { get; } = [];
@@ -33,7 +33,7 @@ internal sealed class ServerUsage
             else if (entry.Peer is null)
                 BytesToClients += bytes.Length;
             else
-                BytesToPeers[(PeerFrameKind)bytes[0]] = BytesToPeers.GetValueOrDefault((PeerFrameKind)bytes[0]) + bytes.Length;
+                BytesToPeers[bytes[0]] = BytesToPeers.GetValueOrDefault(bytes[0]) + bytes.Length;
         }
 
         foreach (var request in output.Requests)

@@ -5,6 +5,7 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 
@@ -184,7 +185,7 @@ internal sealed partial class WholeMesh
             Rule.ColdLoad => region with { Cold = false },
             Rule.ReadWhenOpen => region with { Open = true },
             _ when region.Moving && region.BackupIncarnation == reader =>
-                new HandOver(region.Region, region.Epoch, 0, region.Backup!, reader, true).Next(region),
+                new HandOver(region.Region, region.Epoch, 0, reader, true, region.Backup!).Next(region),
             _ => region,
         });
         return new MeshView(read.Revision, read.Servers, regions) { Mark = read.Mark };

@@ -16,28 +16,7 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// lost and never there twice: what was dug or taken comes into the player's hands as item drops, and what is filled goes there as one. If nobody can take an
 /// item drop, it lies where it came from. Who is to trade beyond a face is called over.
 /// </summary>
-/// <remarks>Two frames. The request of a dig, take or trade, once the input that asks is safe:
-/// <code>
-/// offset  size  field
-///      0     1  Kind          13
-///      1     8  Region        the player's
-///      9     8  Epoch         of that region
-///     17     8  Target        the region in which it is done
-///     25     8  Player
-///     33     8  PlayerEpoch
-///     41     4  Sequence      of the input that asks
-///     45    17  PlayerAction
-///     62    24  X, Y, Z       the middle of the ball that is dug, 1/1024 m, world
-/// </code>
-/// The answer, also to a fill:
-/// <code>
-/// offset  size  field
-///      0     1  Kind          14
-///      1     8  Player
-///      9     1  Entities         that come after it
-///     10     n  ActionAnswer  for the player
-/// </code></remarks>
-internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage game)
+internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage game) : IFrameReceiver
 {
     /// <summary>Errands that are not answered; more are refused.</summary>
     private const int OpenMax = 4096;
@@ -47,10 +26,13 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
 
     private const double VoxelMetres = ChunkId.VoxelUnits / (double)WorldPosition.UnitsPerMetre;
 
-    private const int RequestSize = 45 + PlayerAction.Bytes + 24;
-    private const int AnswerHeaderSize = 10;
-
     private readonly List<Errand> _open = [];
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<RemoteActionRequest>(OnRequest);
+        frames.On<RemoteActionAnswer>(OnAnswer);
+    }
 
     /// <summary>Whether the player's last action will be answered when another region has done it. The game then hears of it too.</summary>
     public bool IsOpen(Player player) => Find(player.Id, player.Inputs.Applied) is not null;
@@ -103,15 +85,6 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
         }
     }
 
-    /// <summary>One of the two frames arrived.</summary>
-    public void OnFrame(string from, ReadOnlySpan<byte> frame)
-    {
-        if ((PeerFrameKind)frame[0] == PeerFrameKind.Errand)
-            OnRequest(from, frame);
-        else
-            OnAnswer(frame);
-    }
-
     /// <summary>An item drop that was sent has arrived.</summary>
     public void Arrived(TransferPayload payload)
     {
@@ -155,43 +128,18 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
             return;
         }
 
-        var frame = world.Output.Reserve(RequestSize);
-        var writer = new WireWriter(frame);
-        writer.Byte((byte)PeerFrameKind.Errand);
-        writer.UInt64(errand.Region.Id.Packed);
-        writer.UInt64(errand.Region.Epoch);
-        writer.UInt64(errand.Target.Packed);
-        writer.UInt64(errand.Player.Value);
-        writer.UInt64(errand.PlayerEpoch);
-        writer.UInt32(errand.Sequence);
-        errand.Action.Write(ref writer);
-        writer.Int64(errand.Place.X);
-        writer.Int64(errand.Place.Y);
-        writer.Int64(errand.Place.Z);
-        Send(owner, frame[..writer.Length]);
+        var request = new RemoteActionRequest(
+            errand.Region.Id, errand.Region.Epoch, errand.Target, errand.Player, errand.PlayerEpoch, errand.Sequence, errand.Action, errand.Place);
+        if (owner == world.Server)
+            OnRequest(owner, request);
+        else
+            world.Output.Send(owner, request, Deadline.None);
     }
 
-    private void Send(string to, ReadOnlySpan<byte> frame)
+    private void OnRequest(string from, in RemoteActionRequest request)
     {
-        if (to == world.Server)
-        {
-            OnFrame(to, frame.ToArray());
-            return;
-        }
-
-        world.Output.CommitPeer(to, frame.Length, Deadline.None);
-    }
-
-    private void OnRequest(string from, ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame[1..]);
-        var isSource = RegionId.TryUnpack(reader.UInt64(), out var source);
-        var sourceEpoch = reader.UInt64();
-        var isTarget = RegionId.TryUnpack(reader.UInt64(), out var target);
-        var (player, playerEpoch, sequence) = (new PlayerId(reader.UInt64()), reader.UInt64(), reader.UInt32());
-        var action = PlayerAction.Read(ref reader);
-        var place = new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64());
-        if (!reader.Complete || !isSource || !isTarget || player.IsNone)
+        var (source, sourceEpoch, target, player, playerEpoch, sequence, action, place) = request;
+        if (player.IsNone)
             return;
 
         var order = new TransferPayload.Items(player, sequence) { Completes = action };
@@ -292,26 +240,21 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage ga
 
     private void Answer(string to, PlayerId player, in ActionAnswer answer, int drops)
     {
-        var frame = world.Output.Reserve(AnswerHeaderSize + ActionAnswer.SizeMax + answer.GainedBag.Size + answer.ContentsBag.Size);
-        var writer = new WireWriter(frame);
-        writer.Byte((byte)PeerFrameKind.ErrandAnswer);
-        writer.UInt64(player.Value);
-        writer.Byte((byte)drops);
-        Send(to, frame[..(AnswerHeaderSize + answer.Write(frame[AnswerHeaderSize..]))]);
+        var frame = new RemoteActionAnswer(player, (byte)drops, answer);
+        if (to == world.Server)
+            OnAnswer(to, frame);
+        else
+            world.Output.Send(to, frame, Deadline.None);
     }
 
-    private void OnAnswer(ReadOnlySpan<byte> frame)
+    private void OnAnswer(string from, in RemoteActionAnswer frame)
     {
-        if (frame.Length < AnswerHeaderSize || !ActionAnswer.TryRead(frame[AnswerHeaderSize..], out var answer))
+        if (Find(frame.Player, frame.Answer.Sequence) is not { Answer: null } errand)
             return;
 
-        var reader = new WireReader(frame[1..]);
-        if (Find(new PlayerId(reader.UInt64()), answer.Sequence) is not { Answer: null } errand)
-            return;
-
-        errand.Drops = reader.Byte();
+        errand.Drops = frame.Drops;
         errand.Awaited += errand.Drops;
-        End(errand, answer);
+        End(errand, frame.Answer);
     }
 
     private void CountDown(TransferPayload.Items order)

@@ -9,7 +9,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Borders;
 
 /// <summary>Read-only copies of the entities beyond this server's borders, from the neighbours' <see cref="EntityLists"/>.</summary>
-internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinity vicinity)
+internal sealed class EntityCopies(ServerWorld world, Vicinity vicinity) : IFrameReceiver
 {
     /// <summary>Copies kept; further ones are not taken in until some go.</summary>
     private const int CopiesMax = 32 * RegionEntities.CountMax;
@@ -37,6 +37,12 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
 
     /// <summary>Whether the scene may keep a copy that has changed or gone. The reader resets it.</summary>
     public bool IsSceneOutdated { get; set; }
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<EntityList>(OnEntityList);
+        frames.On<EntitiesCover>(OnEntitiesCover);
+    }
 
     /// <summary>Finds the copy of an entity.</summary>
     public bool TryGet(BodyId id, [NotNullWhen(true)] out EntityCopy? copy) => _copies.TryGetValue(id, out copy);
@@ -72,11 +78,11 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
         (world.Region(view.Region)?.IsAuthoritative ?? (_listings.GetValueOrDefault(view.Region) is { } listing &&
             listing.Cover.Epoch == view.Epoch && world.Tick - listing.Cover.Tick < CopyTicks && listing.Covered.Contains(own)));
 
-    public void OnCover(ReadOnlySpan<byte> frame)
+    private void OnEntitiesCover(string from, in EntitiesCover frame, ReadOnlySpan<byte> regions)
     {
-        var reader = new WireReader(frame[1..]);
-        var (packed, epoch, isEmpty) = (reader.UInt64(), reader.UInt64(), reader.Byte() != 0);
-        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+        var (region, epoch, isEmpty) = frame;
+        var reader = new WireReader(regions);
+        if (!world.IsCurrent(region, epoch))
             return;
 
         if (!_listings.TryGetValue(region, out var listing))
@@ -113,14 +119,11 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
         }
     }
 
-    public void OnFrame(string peer, ReadOnlySpan<byte> frame)
+    private void OnEntityList(string peer, in EntityList frame, ReadOnlySpan<byte> entities)
     {
-        var reader = new WireReader(frame[1..]);
-        var packed = reader.UInt64();
-        var epoch = reader.UInt64();
-        var isAll = reader.Byte() != 0;
-        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch) ||
-            world.Region(region) is not null || reader.Remaining > EntityLists.FrameBytesMax)
+        var (region, epoch, isAll) = frame;
+        var reader = new WireReader(entities);
+        if (!world.IsCurrent(region, epoch) || world.Region(region) is not null || entities.Length > EntityLists.FrameBytesMax)
             return;
 
         var isRenewal = !isAll && reader.Remaining == 0;
@@ -138,7 +141,7 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
 
         listing.Tick = world.Tick;
         if ((isAll || isRenewal) && listing.Epoch == epoch && listing.Count >= ConfirmedCountMin && listing.Count == listing.Copies.Count)
-            lists.Confirm(peer, region);
+            world.Output.Send(peer, new EntitiesConfirmed(region), Deadline.None);
     }
 
     private int TakeAll(ref WireReader reader, RegionId region, Listing listing)

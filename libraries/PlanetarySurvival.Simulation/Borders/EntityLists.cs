@@ -8,28 +8,19 @@ namespace PlanetarySurvival.Simulation.Borders;
 /// Sends the entities near a border to the server on its other side: those that move or change 30 times a second, and the whole list when
 /// one came or went, and once a second. A long list that has not changed is only renewed, as long as the receiver confirms that it has it.
 /// </summary>
-/// <remarks><code>
-/// offset  size  field
-///      0     1  Kind      12
-///      1     8  Region
-///      9     8  Epoch
-///     17     1  All       1: the receiver forgets the others of this region
-///     18     n  Entities  see EntityFormat
-/// </code>Without All and entities, it is a renewal. A confirmation is kind 31 and the region.
-/// A cover follows when the border changes, and once a second: kind 32, Region, Epoch, 1 if the list is empty, and the receiver's
-/// regions (8 each).
-/// </remarks>
-internal sealed class EntityLists(ServerWorld world)
+internal sealed class EntityLists(ServerWorld world) : IFrameReceiver
 {
     public const uint TicksPerBatch = 3;
     public const uint TicksPerList = ProtocolLimits.TickRate;
-    private const int HeaderSize = 18;
 
     /// <summary>A longer list is split.</summary>
     public const int FrameBytesMax = 800_000;
 
     private readonly Dictionary<(string Peer, RegionId Region), SentList> _sent = [];
     private readonly List<int> _rows = [];
+
+    public void Register(FrameRouter frames) =>
+        frames.On<EntitiesConfirmed>((from, in frame) => _sent.GetValueOrDefault((from, frame.Region))?.IsConfirmed = true);
 
     /// <summary>A link begins: what was sent on the last one may not have arrived.</summary>
     public void PeerUp() => _sent.Clear();
@@ -61,20 +52,6 @@ internal sealed class EntityLists(ServerWorld world)
         }
     }
 
-    public void Confirm(string owner, RegionId region)
-    {
-        var writer = new WireWriter(world.Output.Reserve(HeaderSize));
-        writer.Byte((byte)PeerFrameKind.EntitiesConfirmed);
-        writer.UInt64(region.Packed);
-        world.Output.CommitPeer(owner, writer.Length, Deadline.None);
-    }
-
-    public void OnConfirmed(string peer, ReadOnlySpan<byte> frame)
-    {
-        if (RegionId.TryUnpack(new WireReader(frame[1..]).UInt64(), out var region))
-            _sent.GetValueOrDefault((peer, region))?.IsConfirmed = true;
-    }
-
     private void Step(OwnedRegion region, Border border)
     {
         if (!_sent.TryGetValue((border.Peer, region.Id), out var sent) || sent.Entities != region.Entities)
@@ -101,7 +78,7 @@ internal sealed class EntityLists(ServerWorld world)
         if (isAll)
             Send(region, border, isAll: true);
         else if (isDue)
-            world.Output.CommitPeer(border.Peer, Begin(region.Id, region.Epoch, isAll: false, bytes: 0).Length, region.Lease.Deadline);
+            world.Output.Send(border.Peer, new EntityList(region.Id, region.Epoch, IsAll: false), region.Lease.Deadline);
 
         if (isNewBorder || mayHaveBeenDropped || world.Tick - sent.CoverTick >= TicksPerList)
             SendCover(region, border, sent);
@@ -115,11 +92,8 @@ internal sealed class EntityLists(ServerWorld world)
     private void SendCover(OwnedRegion region, Border border, SentList sent)
     {
         sent.CoverTick = world.Tick;
-        var writer = new WireWriter(world.Output.Reserve(HeaderSize + sizeof(ulong) * border.Regions.Length));
-        writer.Byte((byte)PeerFrameKind.EntitiesCover);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
-        writer.Byte(_rows.Count == 0 ? (byte)1 : (byte)0);
+        var cover = new EntitiesCover(region.Id, region.Epoch, IsListEmpty: _rows.Count == 0);
+        var writer = world.Output.Begin(cover, sizeof(ulong) * border.Regions.Length);
         foreach (var view in border.Regions)
             writer.UInt64(view.Region.Packed);
         world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
@@ -185,30 +159,21 @@ internal sealed class EntityLists(ServerWorld world)
         foreach (var row in _rows)
             bytes += region.Entities[row].SizeBound();
 
-        var writer = Begin(region.Id, region.Epoch, isAll, bytes);
+        bytes = Math.Min(bytes, FrameBytesMax);
+        var writer = world.Output.Begin(new EntityList(region.Id, region.Epoch, isAll), bytes);
         foreach (var row in _rows)
         {
             var entity = region.Entities[row];
-            if (entity.SizeBound() > writer.Room)
+            if (writer.Length + entity.SizeBound() > FrameBytesMax)
             {
                 world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
-                writer = Begin(region.Id, region.Epoch, isAll: false, bytes);
+                writer = world.Output.Begin(new EntityList(region.Id, region.Epoch, IsAll: false), bytes);
             }
 
             entity.Write(ref writer);
         }
 
         world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
-    }
-
-    private WireWriter Begin(RegionId region, ulong epoch, bool isAll, int bytes)
-    {
-        var writer = new WireWriter(world.Output.Reserve(Math.Min(FrameBytesMax, HeaderSize + bytes)));
-        writer.Byte((byte)PeerFrameKind.Entities);
-        writer.UInt64(region.Packed);
-        writer.UInt64(epoch);
-        writer.Byte(isAll ? (byte)1 : (byte)0);
-        return writer;
     }
 
     private sealed class SentList(RegionEntities entities)

@@ -7,16 +7,8 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Borders;
 
 /// <summary>What the game's handlers and clients may know of ghosts: their visible components, and whether the rules apply to them.</summary>
-/// <remarks><code>
-/// offset  size  field
-///      0     1  Kind     29
-///      1     8  Region   the sender's
-///      9     8  Epoch
-///     17     n  Players  each its id (8), IsInGame (1) and components (2 + n)
-/// </code></remarks>
 internal sealed class GhostComponents(ServerWorld world)
 {
-    private const int HeaderSize = 17;
     private const int EntrySize = 11;
 
     private readonly Dictionary<PlayerId, Entry> _entries = [];
@@ -44,17 +36,13 @@ internal sealed class GhostComponents(ServerWorld world)
 
     public void Send(GameDefinition game, OwnedRegion region, string peer, List<Player> players)
     {
-        var writer = new WireWriter(world.Output.Reserve(HeaderSize + players.Count * (EntrySize + ComponentBlock.PlayerBytesMax)));
+        var bytesMax = players.Count * (EntrySize + ComponentBlock.PlayerBytesMax);
+        var writer = world.Output.Begin(new GhostComponentList(region.Id, region.Epoch), bytesMax);
         Span<byte> buffer = stackalloc byte[ComponentBlock.PlayerBytesMax];
-        writer.Byte((byte)PeerFrameKind.GhostComponents);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
         foreach (var player in players)
         {
             var visible = Visible(game, player, buffer);
-            writer.UInt64(player.Id.Value);
-            writer.Byte(player.IsInGame ? (byte)1 : (byte)0);
-            writer.UInt16((ushort)visible.Length);
+            writer.Put(player.Id).Put(player.IsInGame).UInt16((ushort)visible.Length);
             writer.Bytes(visible);
         }
 
@@ -62,10 +50,10 @@ internal sealed class GhostComponents(ServerWorld world)
     }
 
     /// <summary>Takes the entries of those players that are ghosts here.</summary>
-    public void OnFrame(ReadOnlySpan<byte> frame, Dictionary<PlayerId, Ghost> ghosts)
+    public void Take(in GhostComponentList frame, ReadOnlySpan<byte> entries, Dictionary<PlayerId, Ghost> ghosts)
     {
-        var reader = new WireReader(frame[1..]);
-        if (!RegionId.TryUnpack(reader.UInt64(), out var region) || !world.IsCurrent(region, reader.UInt64()))
+        var reader = new WireReader(entries);
+        if (!world.IsCurrent(frame.Region, frame.Epoch))
             return;
 
         while (reader.Remaining > 0 && !reader.Failed)

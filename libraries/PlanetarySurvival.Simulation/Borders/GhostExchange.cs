@@ -10,18 +10,10 @@ namespace PlanetarySurvival.Simulation.Borders;
 /// Read-only copies of what stands near a border: sent to the owners on the other side 30 times a second, and kept here from them until
 /// they are repeated or grow old.
 /// </summary>
-/// <remarks><code>
-/// offset  size  field
-///      0     1  Kind     3
-///      1     8  Region   the sender's
-///      9     8  Epoch
-///     17     n  Players  see GhostList
-/// </code></remarks>
-internal sealed class GhostExchange(ServerWorld world)
+internal sealed class GhostExchange(ServerWorld world) : IFrameReceiver
 {
     private const uint TicksPerBatch = Scene.TicksPerGhostSample;
     private const uint TicksPerComponents = 3 * TicksPerBatch;
-    private const int HeaderSize = 17;
 
     /// <summary>Ghosts kept; further ones are not taken in until some grow old.</summary>
     private const int GhostsMax = 4096;
@@ -35,11 +27,18 @@ internal sealed class GhostExchange(ServerWorld world)
     private readonly Dictionary<RegionId, GhostList> _heard = [];
     private readonly List<(PlayerId Id, EntityFrame Frame)> _near = [];
     private readonly List<Player> _nearPlayers = [];
+    private byte[] _list = [];
 
     /// <summary>What stands on the other side of our borders.</summary>
     public Dictionary<PlayerId, Ghost>.ValueCollection Ghosts => _ghosts.Values;
 
     public GhostComponents Components { get; } = new(world);
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<GhostStates>(OnGhostStates);
+        frames.On<GhostComponentList>((_, in frame, entries) => Components.Take(frame, entries, _ghosts));
+    }
 
     /// <summary>A player on the other side of a border; false if there is none.</summary>
     public bool TryGet(PlayerId player, out Ghost ghost) => _ghosts.TryGetValue(player, out ghost);
@@ -83,17 +82,15 @@ internal sealed class GhostExchange(ServerWorld world)
         RemoveOld();
     }
 
-    public void OnFrame(ReadOnlySpan<byte> frame)
+    private void OnGhostStates(string from, in GhostStates frame, ReadOnlySpan<byte> list)
     {
-        var reader = new WireReader(frame[1..]);
-        var packed = reader.UInt64();
-        var epoch = reader.UInt64();
-        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+        var region = frame.Region;
+        if (!world.IsCurrent(region, frame.Epoch))
             return;
 
         if (!_heard.TryGetValue(region, out var heard))
             _heard.Add(region, heard = new GhostList());
-        if (!heard.TryRead(frame[HeaderSize..]))
+        if (!heard.TryRead(list))
             return;
 
         for (var i = 0; i < heard.Count; i++)
@@ -103,8 +100,6 @@ internal sealed class GhostExchange(ServerWorld world)
                 _ghosts[id] = new Ghost(id, region, ghost.Place.ToWorld(), ghost, world.Tick);
         }
     }
-
-    public void OnComponents(ReadOnlySpan<byte> frame) => Components.OnFrame(frame, _ghosts);
 
     private void Send(OwnedRegion region, Border border)
     {
@@ -124,13 +119,10 @@ internal sealed class GhostExchange(ServerWorld world)
 
         if (!_told.TryGetValue((border.Peer, region.Id), out var told))
             _told.Add((border.Peer, region.Id), told = new GhostList());
-        var buffer = world.Output.Reserve(HeaderSize + GhostList.SizeOf(_near.Count));
-        var writer = new WireWriter(buffer);
-        writer.Byte((byte)PeerFrameKind.Ghosts);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
-        var length = HeaderSize + told.Write(buffer[HeaderSize..], _near);
-        world.Output.CommitPeer(border.Peer, length, region.Lease.Deadline);
+        if (_list.Length < GhostList.SizeOf(_near.Count))
+            _list = new byte[GhostList.SizeOf(2 * _near.Count)];
+        var list = _list.AsSpan(0, told.Write(_list, _near));
+        world.Output.Send(border.Peer, new GhostStates(region.Id, region.Epoch), region.Lease.Deadline, list);
         if (world.Game is { } game && world.Tick % TicksPerComponents == 0)
             Components.Send(game, region, border.Peer, _nearPlayers);
     }

@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Simulation.Borders;
 /// Copies of the neighbours' terrain edits near this server's regions, as <see cref="GroundFeeds"/> sends them. Equal stamps mean equal edits, so a change
 /// applies only to the state that it was made from; a server without that state asks for the whole chunk.
 /// </summary>
-internal sealed class GroundCopies(ServerWorld world)
+internal sealed class GroundCopies(ServerWorld world) : IFrameReceiver
 {
     /// <summary>The regions whose owners have listed their edited chunks, each with the listed chunks that are not here.</summary>
     private readonly Dictionary<RegionId, (ulong Epoch, ChunkSet Missing)> _listed = [];
@@ -26,6 +26,12 @@ internal sealed class GroundCopies(ServerWorld world)
 
             return false;
         }
+    }
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<ChunkList>(OnChunkList);
+        frames.On<ChunkCopy>(OnChunkCopy);
     }
 
     /// <summary>Whether a chunk is here as its owner has it. Otherwise clients must not be told that it is unedited.</summary>
@@ -71,66 +77,47 @@ internal sealed class GroundCopies(ServerWorld world)
             !world.Peers.ContainsKey(owner))
             return;
 
-        var writer = GroundFeeds.Begin(world.Output, PeerFrameKind.GroundGroupWanted, view.Region, view.Epoch, ChunkGroup.Size);
-        missing.Write(ref writer);
-        world.Output.CommitPeer(owner, writer.Length, Deadline.None);
+        world.Output.Send(owner, new ChunkGroupWanted(view.Region, view.Epoch, missing), Deadline.None);
     }
 
-    /// <summary>A list or a chunk arrived.</summary>
-    public void OnFrame(string from, ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame[1..]);
-        if (!GroundFeeds.TryReadHeader(world, ref reader, out var region, out var epoch) || world.Region(region) is not null)
-            return;
-
-        if ((PeerFrameKind)frame[0] == PeerFrameKind.GroundList)
-            OnList(region, epoch, ref reader);
-        else if (GroundFeeds.TryReadChunk(region, ref reader, out var chunk))
-            OnChunk(from, region, epoch, chunk, ref reader);
-    }
+    private bool IsNeighbour(RegionId region, ulong epoch) => world.IsCurrent(region, epoch) && world.Region(region) is null;
 
     private ChunkSet? MissingIn(RegionView view) => _listed.TryGetValue(view.Region, out var list) && list.Epoch == view.Epoch ? list.Missing : null;
 
-    private void OnChunk(string from, RegionId region, ulong epoch, ChunkId chunk, ref WireReader reader)
+    private void OnChunkCopy(string from, in ChunkCopy copy, ReadOnlySpan<byte> delta)
     {
-        var (stamp, isChange, before) = (reader.UInt64(), reader.Byte() != 0, reader.UInt64());
-        if (reader.Failed)
+        var (region, epoch, chunk, stamp, isChange, before) = copy;
+        if (!IsNeighbour(region, epoch) || chunk.Region(region.Level) != region)
             return;
 
         var missing = _listed.GetValueOrDefault(region).Missing;
         if (!isChange || world.Ground.StampOf(chunk) == before)
         {
-            world.Ground.TryTake(chunk, stamp, isChange, reader.Bytes(reader.Remaining));
+            world.Ground.TryTake(chunk, stamp, isChange, delta);
             missing?.Remove(chunk);
             return;
         }
 
         // The owner may page the chunk out before the request reaches it.
         missing?.Add(chunk);
-        var writer = GroundFeeds.Begin(world.Output, PeerFrameKind.GroundWanted, region, epoch, sizeof(ulong));
-        writer.UInt64(chunk.Packed);
-        world.Output.CommitPeer(from, writer.Length, Deadline.None);
+        world.Output.Send(from, new ChunkWanted(region, epoch, chunk), Deadline.None);
     }
 
-    private void OnList(RegionId region, ulong epoch, ref WireReader reader)
+    private void OnChunkList(string from, in ChunkList list, ReadOnlySpan<byte> chunks)
     {
-        var edited = new ChunkSet();
-        for (var left = reader.UInt32(); left > 0; left--)
-        {
-            if (!GroundFeeds.TryReadChunk(region, ref reader, out var chunk))
-                return;
-            edited.Add(chunk);
-        }
+        var (region, epoch, count) = list;
+        if (!IsNeighbour(region, epoch))
+            return;
 
-        while (reader.Remaining > 0)
+        var reader = new WireReader(chunks);
+        var edited = new ChunkSet();
+        for (var i = 0L; i < count || reader.Remaining > 0; i++)
         {
-            if (!ChunkGroup.TryRead(region, ref reader, out var group))
+            var group = i < count ? ChunkGroup.Of(reader.Chunk()) : ChunkGroup.Read(ref reader);
+            if (reader.Failed || !group.IsIn(region))
                 return;
             edited.Add(group);
         }
-
-        if (reader.Failed)
-            return;
 
         foreach (var chunk in world.Ground.Of(region))
         {

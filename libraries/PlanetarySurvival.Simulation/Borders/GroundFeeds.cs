@@ -8,32 +8,10 @@ namespace PlanetarySurvival.Simulation.Borders;
 /// Sends the terrain edits in border zones to the neighbours (see <see cref="GroundCopies"/>). A new neighbour gets a list of the edited chunks, then those
 /// that are in memory, some in each tick; changes follow as they are made. It asks for paged-out chunks when it needs them.
 /// </summary>
-/// <remarks>The list of a region's edited chunks near the receiver, which forgets the edits of all others:
-/// <code>
-/// offset  size  field
-///      0     1  Kind    8
-///      1     8  Region  the sender's
-///      9     8  Epoch
-///     17     4  Count   chunks that follow, 8 bytes each; then, up to the end, the paged-out chunks as groups
-/// </code>
-/// One chunk:
-/// <code>
-/// offset  size  field
-///      0     1  Kind    9
-///      1     8  Region  the sender's
-///      9     8  Epoch
-///     17     8  Chunk
-///     25     8  Stamp
-///     33     1  Change  1: on top of the state before
-///     34     8  Before  the stamp of that state
-///     42     n  Delta
-/// </code>
-/// A request has the kind, the owner's region and epoch, and a chunk (kind 15) or a <see cref="ChunkGroup"/> (kind 18).</remarks>
-internal sealed class GroundFeeds(ServerWorld world)
+internal sealed class GroundFeeds(ServerWorld world) : IFrameReceiver
 {
     public const int NearMetres = RegionId.BorderZoneMetres + ChunkId.EdgeMetres;
 
-    private const int HeaderSize = 17;
     private const int HalfChunkUnits = ChunkId.EdgeMetres * WorldPosition.UnitsPerMetre / 2;
 
     /// <summary>More than the diagonal of a group.</summary>
@@ -52,26 +30,11 @@ internal sealed class GroundFeeds(ServerWorld world)
 
     public static WorldPosition Middle(ChunkId chunk) => chunk.Origin.Offset(HalfChunkUnits, HalfChunkUnits, HalfChunkUnits);
 
-    /// <summary>Reserves a frame with so many bytes after its header, and writes the header.</summary>
-    public static WireWriter Begin(OutputBuffer output, PeerFrameKind kind, RegionId region, ulong epoch, int size)
+    public void Register(FrameRouter frames)
     {
-        var writer = new WireWriter(output.Reserve(HeaderSize + size));
-        writer.Byte((byte)kind);
-        writer.UInt64(region.Packed);
-        writer.UInt64(epoch);
-        return writer;
+        frames.On<ChunkWanted>((from, in frame) => OnWanted(from, new(frame.Region, frame.Epoch, ChunkGroup.Of(frame.Chunk))));
+        frames.On<ChunkGroupWanted>(OnWanted);
     }
-
-    /// <summary>False if the header after the kind is malformed, or names an outdated epoch.</summary>
-    public static bool TryReadHeader(ServerWorld world, ref WireReader reader, out RegionId region, out ulong epoch)
-    {
-        var isRegion = RegionId.TryUnpack(reader.UInt64(), out region);
-        epoch = reader.UInt64();
-        return !reader.Failed && isRegion && world.IsCurrent(region, epoch);
-    }
-
-    public static bool TryReadChunk(RegionId region, ref WireReader reader, out ChunkId chunk) =>
-        ChunkId.TryUnpack(reader.UInt64(), out chunk) && !reader.Failed && chunk.Region(region.Level) == region;
 
     /// <summary>Starts a feed for each new neighbour.</summary>
     public void FollowMap()
@@ -133,18 +96,11 @@ internal sealed class GroundFeeds(ServerWorld world)
         }
     }
 
-    /// <summary>A neighbour asks for chunks.</summary>
-    public void OnFrame(string from, ReadOnlySpan<byte> frame)
+    private void OnWanted(string from, in ChunkGroupWanted wanted)
     {
-        var reader = new WireReader(frame[1..]);
-        if (!TryReadHeader(world, ref reader, out var id, out var epoch) || world.Region(id) is not { } region || region.Epoch != epoch ||
+        var (id, epoch, group) = wanted;
+        if (!world.IsCurrent(id, epoch) || world.Region(id) is not { } region || region.Epoch != epoch || !group.IsIn(id) ||
             !_feeds.TryGetValue((from, region), out var feed))
-            return;
-
-        ChunkGroup group;
-        if ((PeerFrameKind)frame[0] == PeerFrameKind.GroundWanted && TryReadChunk(id, ref reader, out var one))
-            group = ChunkGroup.Of(one);
-        else if (!ChunkGroup.TryRead(id, ref reader, out group))
             return;
 
         foreach (var chunk in group)
@@ -178,8 +134,8 @@ internal sealed class GroundFeeds(ServerWorld world)
     {
         var (region, all, groups) = (feed.Region, world.Ground.Of(feed.Region.Id), PagedOutNear(feed));
         var chunks = all.FindAll(chunk => feed.Border.IsWithin(NearMetres, Middle(chunk)));
-        var writer = Begin(world.Output, PeerFrameKind.GroundList, region.Id, region.Epoch, 4 + 8 * chunks.Count + ChunkGroup.Size * groups.Count);
-        writer.UInt32((uint)chunks.Count);
+        var list = new ChunkList(region.Id, region.Epoch, (uint)chunks.Count);
+        var writer = world.Output.Begin(list, sizeof(ulong) * chunks.Count + ChunkGroup.Size * groups.Count);
         foreach (var chunk in chunks)
         {
             writer.UInt64(chunk.Packed);
@@ -207,13 +163,8 @@ internal sealed class GroundFeeds(ServerWorld world)
 
     private void Send(string peer, OwnedRegion region, ChunkId chunk, ulong? before, ReadOnlySpan<byte> delta)
     {
-        var writer = Begin(world.Output, PeerFrameKind.Ground, region.Id, region.Epoch, 25 + delta.Length);
-        writer.UInt64(chunk.Packed);
-        writer.UInt64(world.Ground.StampOf(chunk));
-        writer.Byte(before is null ? (byte)0 : (byte)1);
-        writer.UInt64(before ?? 0);
-        writer.Bytes(delta);
-        world.Output.CommitPeer(peer, writer.Length, Deadline.None);
+        var copy = new ChunkCopy(region.Id, region.Epoch, chunk, world.Ground.StampOf(chunk), IsChange: before is not null, before ?? 0);
+        world.Output.Send(peer, copy, Deadline.None, delta);
     }
 
     /// <summary>How far a neighbour has been sent the terrain of one region.</summary>

@@ -156,7 +156,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     private void Send(string server, in ChatHandOver handOver)
     {
         if (world.Peers.ContainsKey(server))
-            world.Output.CommitPeer(server, handOver.Write(world.Output.Reserve(handOver.Size)), Deadline.None);
+            world.Output.Send(server, handOver, Deadline.None);
     }
 
     private HashSet<ChatId> LinesBefore(long next, ClientChat chat)

@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// Caches mutes and block lists. While the database does not answer, the last known ones stay in force, and the server asks its peers for
 /// newer ones. It asks for standby connections too, so a filter is on a player's next server before the player is.
 /// </summary>
-internal sealed class ChatFilters(ServerWorld world)
+internal sealed class ChatFilters(ServerWorld world) : IFrameReceiver
 {
     /// <summary>A new connection's chat waits this long for a fresh filter. An older one then serves.</summary>
     private const uint WaitTicksMax = 3 * ProtocolLimits.TickRate;
@@ -24,6 +24,12 @@ internal sealed class ChatFilters(ServerWorld world)
 
     private readonly Dictionary<PlayerId, (ChatFilter Filter, long ReadTick)> _filters = [];
     private uint _askedOrReadTick;
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<ChatFilterCopy>(OnChatFilterCopy);
+        frames.On<ChatFiltersWanted>(OnChatFiltersWanted);
+    }
 
     public ChatFilter? Of(PlayerId player) => _filters.TryGetValue(player, out var known) ? known.Filter : null;
 
@@ -59,27 +65,22 @@ internal sealed class ChatFilters(ServerWorld world)
         {
             var wanted = new ChatFiltersWanted([.. players.Select(player => (player, AgeOf(player)))]);
             foreach (var peer in world.Peers.Keys)
-                world.Output.CommitPeer(peer, wanted.Write(world.Output.Reserve(wanted.Size)), Deadline.None);
+                world.Output.Send(peer, wanted, Deadline.None);
         }
     }
 
-    public void OnFrame(string peer, ReadOnlySpan<byte> frame)
+    private void OnChatFilterCopy(string from, in ChatFilterCopy copy)
     {
-        if (ChatFilterCopy.TryRead(frame, out var copy) && copy.AgeTicks < AgeOf(copy.Player))
+        if (copy.AgeTicks < AgeOf(copy.Player))
             _filters[copy.Player] = (copy.Filter, (long)world.Tick - copy.AgeTicks);
-        else if (ChatFiltersWanted.TryRead(frame, out var wanted))
-            Answer(peer, wanted);
     }
 
-    private void Answer(string peer, ChatFiltersWanted wanted)
+    private void OnChatFiltersWanted(string peer, in ChatFiltersWanted wanted)
     {
         foreach (var (player, ageTicks) in wanted.Players)
         {
-            if (Of(player) is not { } filter || (long)AgeOf(player) + AskTicks >= ageTicks)
-                continue;
-
-            var copy = new ChatFilterCopy(player, AgeOf(player), filter);
-            world.Output.CommitPeer(peer, copy.Write(world.Output.Reserve(copy.Size)), Deadline.None);
+            if (Of(player) is { } filter && (long)AgeOf(player) + AskTicks < ageTicks)
+                world.Output.Send(peer, new ChatFilterCopy(player, AgeOf(player), filter), Deadline.None);
         }
     }
 

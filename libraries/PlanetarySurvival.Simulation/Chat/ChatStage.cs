@@ -4,7 +4,7 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Chat;
 
 /// <summary>Accepts chat from clients, peers and operators. <c>docs/netcode.md</c> explains why each line arrives once and in order.</summary>
-internal sealed class ChatStage
+internal sealed class ChatStage : IFrameReceiver
 {
     private const string MutedNotice = "You are muted, so nobody received your message.";
     private const string UnavailableNotice = "Chat is not available right now, so nobody received your message.";
@@ -52,6 +52,14 @@ internal sealed class ChatStage
 
     public PlayerReports Reports => _reports;
 
+    public void Register(FrameRouter frames)
+    {
+        frames.On<ForwardedLine>((_, in frame) => _history.Add(new SpokenLine(frame.Line, frame.Place, _world.Tick)));
+        frames.On<ChatHandOver>((_, in handOver) => _delivery.TakeOver(handOver));
+        _filters.Register(frames);
+        _heard.Register(frames);
+    }
+
     /// <summary>Publishes what the client has said, and sends it what it can hear. Called for every connection in every tick.</summary>
     public void Step(Client client)
     {
@@ -93,19 +101,6 @@ internal sealed class ChatStage
                 var stream = BitConverter.ToUInt32(_world.Incarnation.ToByteArray()) + (uint)client.Connection;
                 Accept(client, new NumberedSay(stream, ++chat.LinesNumbered, say.Text));
                 break;
-        }
-    }
-
-    public void OnFrame(ReadOnlySpan<byte> frame)
-    {
-        if ((PeerFrameKind)frame[0] != PeerFrameKind.ChatHandOver)
-        {
-            if (ChatForwarding.TryRead(frame, _world.Tick, out var line))
-                _history.Add(line);
-        }
-        else if (ChatHandOver.TryRead(frame, out var handOver))
-        {
-            _delivery.TakeOver(handOver);
         }
     }
 

@@ -10,13 +10,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// next server. They are only in memory, so a crash loses them.
 /// When a listener has too many, those of the most talkative speakers go first.
 /// </summary>
-/// <remarks><code>
-/// offset  size  field
-///      0     1  Kind    40
-///      1     8  Player  the listener
-///      9     n  Lines   each: time (8, Unix ms), stream (4), number (4), speaker (8), text (1+n)
-/// </code></remarks>
-internal sealed class HeardLines(ServerWorld world)
+internal sealed class HeardLines(ServerWorld world) : IFrameReceiver
 {
     public const int LinesMax = 2048;
 
@@ -26,7 +20,6 @@ internal sealed class HeardLines(ServerWorld world)
     /// <summary>What thinning leaves at most. The rate limit lets one speaker say fewer in the time that lines are kept.</summary>
     private const int ThinnedLines = 1536;
 
-    private const int LineSizeMax = 25 + ProtocolLimits.ChatBytesMax;
     private const long KeptMilliseconds = 600_000;
     private const uint TicksPerSweep = 60 * ProtocolLimits.TickRate;
 
@@ -39,6 +32,8 @@ internal sealed class HeardLines(ServerWorld world)
     private int _bytesOwed;
 
     private long Now => world.TimeOfDay.ToUnixTimeMilliseconds();
+
+    public void Register(FrameRouter frames) => frames.On<HeardLineList>(OnHeardLineList);
 
     /// <summary>The player's lines, each once, oldest first.</summary>
     public List<HeardLine> Of(PlayerId player) => _listeners.TryGetValue(player, out var listener) ? Recent(listener.Lines) : [];
@@ -66,20 +61,9 @@ internal sealed class HeardLines(ServerWorld world)
         _unsent.Enqueue(player);
     }
 
-    public void OnFrame(ReadOnlySpan<byte> frame)
+    private void OnHeardLineList(string from, in HeardLineList frame)
     {
-        var reader = new WireReader(frame[1..]);
-        var player = new PlayerId(reader.UInt64());
-        var lines = new List<HeardLine>();
-        while (reader is { Remaining: > 0, Failed: false } && lines.Count < LinesMax)
-        {
-            lines.Add(new HeardLine(
-                reader.Int64(), reader.UInt32(), reader.UInt32(), new PlayerId(reader.UInt64()), reader.Text(ProtocolLimits.ChatBytesMax)));
-        }
-
-        if (!reader.Complete)
-            return;
-
+        var (player, lines) = frame;
         var listener = ListenerOf(player);
         var known = Recent(listener.Lines);
         listener.Lines = Recent([.. known, .. lines]);
@@ -110,21 +94,7 @@ internal sealed class HeardLines(ServerWorld world)
             !world.Peers.ContainsKey(server))
             return 0;
 
-        var lines = Of(player);
-        var writer = new WireWriter(world.Output.Reserve(9 + lines.Count * LineSizeMax));
-        writer.Byte((byte)PeerFrameKind.HeardLines);
-        writer.UInt64(player.Value);
-        foreach (var line in lines)
-        {
-            writer.Int64(line.UnixMilliseconds);
-            writer.UInt32(line.Stream);
-            writer.UInt32(line.Number);
-            writer.UInt64(line.Speaker.Value);
-            writer.Text(line.Text);
-        }
-
-        world.Output.CommitPeer(server, writer.Length, Deadline.None);
-        return writer.Length;
+        return world.Output.Send(server, new HeardLineList(player, Of(player)), Deadline.None);
     }
 
     // Two servers may both have sent a line, at different times. Its id tells, unless it has none.

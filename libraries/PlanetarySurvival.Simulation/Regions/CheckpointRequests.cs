@@ -4,15 +4,9 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>Asks neighbours for the checkpoints that one of this server's depends on (rule C1). If a request is lost, they save within a second.</summary>
-/// <remarks><code>
-/// offset  size  field
-///      0     1  Kind      20
-///      1    24  Position  the entry that is needed, see LogPosition
-///     25     8  Round     of the checkpoint that needs it
-/// </code></remarks>
-internal sealed class CheckpointRequests(ServerWorld world, SaveSchedule saves)
+internal sealed class CheckpointRequests(ServerWorld world, SaveSchedule saves) : IFrameReceiver
 {
-    private const int FrameSize = 1 + LogPosition.Size + 8;
+    public void Register(FrameRouter frames) => frames.On<CheckpointWanted>((_, in frame) => Serve(frame.Need, frame.Round));
 
     public void Step()
     {
@@ -27,30 +21,13 @@ internal sealed class CheckpointRequests(ServerWorld world, SaveSchedule saves)
         }
     }
 
-    public void OnFrame(ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame[1..]);
-        var need = LogPosition.Read(ref reader);
-        var round = reader.UInt64();
-        if (reader.Complete)
-            Serve(need, round);
-    }
-
     private void Ask(in LogPosition need, ulong round)
     {
         var owner = world.Map.RegionAround(need.Region)?.Owner;
         if (owner == world.Server)
-        {
             Serve(need, round);
-        }
         else if (owner is not null)
-        {
-            var writer = new WireWriter(world.Output.Reserve(FrameSize));
-            writer.Byte((byte)PeerFrameKind.CheckpointWanted);
-            need.Write(ref writer);
-            writer.UInt64(round);
-            world.Output.CommitPeer(owner, writer.Length, Deadline.None);
-        }
+            world.Output.Send(owner, new CheckpointWanted(need, round), Deadline.None);
     }
 
     // A later epoch saves as soon as it opens.
@@ -60,4 +37,14 @@ internal sealed class CheckpointRequests(ServerWorld world, SaveSchedule saves)
             Math.Max(region.Durability.DatabaseNumber, region.Durability.PendingSave?.Number ?? 0) < need.Number)
             saves.Prepare(region, round);
     }
+}
+
+/// <summary>A checkpoint of that round waits for one of the receiver's that includes an entry.</summary>
+internal readonly record struct CheckpointWanted(LogPosition Need, ulong Round) : IPeerFrame<CheckpointWanted>
+{
+    public static byte Kind => 20;
+
+    public static CheckpointWanted Read(ref WireReader reader) => new(LogPosition.Read(ref reader), reader.UInt64());
+
+    public void Write(ref WireWriter writer) => writer.Put(Need).Put(Round);
 }

@@ -18,7 +18,7 @@ internal sealed class HandOvers(ServerWorld world)
     /// <summary>Whether this server gave or got a region and waits for the confirmation. The region may yet return to the giver.</summary>
     public bool ConcernUs { get; private set; }
 
-    public HandOver? Of(RegionId region) => _pending.GetValueOrDefault(region);
+    public HandOver? Of(RegionId region) => _pending.TryGetValue(region, out var handOver) ? handOver : null;
 
     /// <summary>Takes a handover, unless the map does not show its sender as the owner of that epoch.</summary>
     public void Add(HandOver handOver, Guid from)

@@ -15,9 +15,6 @@ internal sealed class IdleRegions(ServerWorld world, Vicinity vicinity)
 
     private uint _vicinityVersion;
 
-    /// <summary>The map, a link or the journal has changed, so that any region may have work.</summary>
-    public void WakeAll() => world.Regions.ForEach(static region => region.IdleAtNumber = null);
-
     /// <summary>The first stage of a tick.</summary>
     public void SelectDue()
     {

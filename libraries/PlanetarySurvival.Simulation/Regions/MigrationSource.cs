@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Simulation.Regions;
 /// The owner's side of a migration that does not stop play (rule L8). Once the target is ready, the owner closes its log after a tick, and sends the
 /// handover right behind the last entry. It waits for neither the target, a disk, the database nor Raft.
 /// </summary>
-internal sealed class MigrationSource(ServerWorld world, BackupProtocol replication, HandOvers handOvers)
+internal sealed class MigrationSource(ServerWorld world, BackupProtocol replication, HandOvers handOvers) : IFrameReceiver
 {
     /// <summary>The target repeats that it is ready. Without that it has stalled, or its lease has run out.</summary>
     private const uint ReadyTicks = 2 * MigrationTarget.TicksPerReady;
@@ -22,12 +22,11 @@ internal sealed class MigrationSource(ServerWorld world, BackupProtocol replicat
         region is { View: { Moving: true, Backup: { } target }, Durability.HasInSyncReplica: true, Lifecycle.IsLogClosed: false } &&
         world.StopPhase != StopPhase.Closing && world.IsLinked(target);
 
-    public void OnReady(Guid from, ReadOnlySpan<byte> frame)
+    public void Register(FrameRouter frames) => frames.On<SuccessorReady>(OnSuccessorReady);
+
+    private void OnSuccessorReady(string from, in SuccessorReady ready)
     {
-        var reader = new WireReader(frame[1..]);
-        var (packed, epoch) = (reader.UInt64(), reader.UInt64());
-        if (reader.Complete && RegionId.TryUnpack(packed, out var id) && world.Region(id) is { } region && region.Epoch == epoch &&
-            region.View.BackupIncarnation == from)
+        if (world.Region(ready.Region) is { } region && region.Epoch == ready.Epoch && region.View.BackupIncarnation == world.Peers[from])
             region.Lifecycle.SuccessorReady = (IsTargetReady(region) ? region.Lifecycle.SuccessorReady!.Value.SinceTick : world.Tick, world.Tick);
     }
 
@@ -51,12 +50,12 @@ internal sealed class MigrationSource(ServerWorld world, BackupProtocol replicat
         replication.FlushAwaited();
         RegionHandOver.Release(region, world, isSettled: false);
         var view = region.View;
-        var handOver = new HandOver(region.Id, region.Epoch, region.Log.Number, view.Backup!, view.BackupIncarnation, AreArrivalsDurable(region));
+        var handOver = new HandOver(region.Id, region.Epoch, region.Log.Number, view.BackupIncarnation, AreArrivalsDurable(region), view.Backup!);
         handOvers.Add(handOver, world.Incarnation);
         foreach (var peer in world.Peers.Keys)
         {
             if (world.IsLinked(peer))
-                world.Output.CommitPeer(peer, handOver.Write(world.Output.Reserve(HandOver.SizeMax)), Deadline.None);
+                world.Output.Send(peer, handOver, Deadline.None);
         }
     }
 

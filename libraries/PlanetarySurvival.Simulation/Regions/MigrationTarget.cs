@@ -11,6 +11,7 @@ namespace PlanetarySurvival.Simulation.Regions;
 /// stand by, and tells the owner that it is ready. The lease counts only once the owner has handed the region over.
 /// </summary>
 internal sealed class MigrationTarget(ServerWorld world, BackupProtocol replication, ClientSessions sessions, HandOvers handOvers)
+    : IFrameReceiver
 {
     public const uint TicksPerReady = 9;
 
@@ -49,6 +50,8 @@ internal sealed class MigrationTarget(ServerWorld world, BackupProtocol replicat
     /// <summary>Whether this server has said that it is ready so recently that a region may be on its way. It must not exit meanwhile.</summary>
     public bool IsCommitted => world.Tick < _committedUntilTick;
 
+    public void Register(FrameRouter frames) => frames.On<HandOver>(OnHandOver);
+
     public void FollowMap()
     {
         foreach (var (id, incoming) in _incoming)
@@ -84,11 +87,10 @@ internal sealed class MigrationTarget(ServerWorld world, BackupProtocol replicat
     }
 
     /// <summary>If this server is the target but lacks the end of the log, it waits for the coordinators to promote it, as in a failover.</summary>
-    public void OnHandOver(Guid from, ReadOnlySpan<byte> frame)
+    private void OnHandOver(string from, in HandOver handOver)
     {
-        if (HandOver.Read(frame) is { } handOver &&
-            (handOver.ToIncarnation != world.Incarnation || replication.Copy(handOver.Region, handOver.Epoch)?.Number == handOver.Number))
-            handOvers.Add(handOver, from);
+        if (handOver.ToIncarnation != world.Incarnation || replication.Copy(handOver.Region, handOver.Epoch)?.Number == handOver.Number)
+            handOvers.Add(handOver, world.Peers[from]);
     }
 
     public void Step()
@@ -100,11 +102,7 @@ internal sealed class MigrationTarget(ServerWorld world, BackupProtocol replicat
 
             incoming.NextReadyTick = world.Tick + TicksPerReady;
             _committedUntilTick = world.Tick + CommittedTicks;
-            var writer = new WireWriter(world.Output.Reserve(17));
-            writer.Byte((byte)PeerFrameKind.SuccessorReady);
-            writer.UInt64(id.Packed);
-            writer.UInt64(view.Epoch);
-            world.Output.CommitPeer(owner, writer.Length, Deadline.None);
+            world.Output.Send(owner, new SuccessorReady(id, view.Epoch), Deadline.None);
         }
     }
 

@@ -5,12 +5,10 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Replication;
 
 /// <summary>Keeps every region of ours at its backup, and regions of others here as theirs.</summary>
-internal sealed class BackupProtocol(ServerWorld world)
+internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 {
     /// <summary>A heartbeat's reply arrives within 2.7 s or never.</summary>
     private const uint MapAgeTicksMax = 3 * ProtocolLimits.TickRate;
-
-    private const int AnswerSize = 26;
 
     /// <summary>States of players go into the log 30 times a second; what must not wait is logged at once.</summary>
     private const uint TicksPerState = 3;
@@ -29,6 +27,9 @@ internal sealed class BackupProtocol(ServerWorld world)
 
     // The epochs whose checkpoints name this process as their heir.
     private readonly Dictionary<RegionId, ulong> _heirOf = [];
+
+    // By name, the incarnations of peers that announced their last tick. They can never be promoted.
+    private readonly Dictionary<string, Guid> _stoppedPeers = new(StringComparer.Ordinal);
 
     // Acknowledgements of routine frames. They wait up to two ticks for this server's own states and ghosts, and share their message.
     private readonly Dictionary<RegionId, (string Peer, ulong Epoch, ulong Number)> _delayed = [];
@@ -58,6 +59,15 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// An owner releases a region to this server with a checkpoint that needs their journals. A server that stops waits for it and writes the final one.
     /// </summary>
     public bool AwaitsMigration => _replicas.Values.Any(replica => replica.IsSealAccepted && IsMigrating(replica) && Expects(replica.Region, replica));
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<ReplicaLog>(OnReplicaLog);
+        frames.On<ReplicaAnswer>(OnReplicaAnswer);
+        frames.On<HeirNamed>(OnHeirNamed);
+        frames.On<ServerStopped>(OnServerStopped);
+        frames.On<Hurry>(static (_, in _) => { });
+    }
 
     /// <summary>The owners that have sent no log for half a second, although their players' states are logged 30 times a second.</summary>
     public IReadOnlyList<Guid> SilentOwners()
@@ -185,24 +195,22 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// <summary>Whether the checkpoint of the epoch just before this one names this process as its heir.</summary>
     public bool IsHeirOf(RegionView view) => _heirOf.TryGetValue(view.Region, out var epoch) && epoch + 1 == view.Epoch;
 
-    /// <summary>An owner says whether its checkpoint names this process.</summary>
-    public void OnHeir(ReadOnlySpan<byte> frame)
+    private void OnHeirNamed(string from, in HeirNamed frame)
     {
-        var reader = new WireReader(frame[1..]);
-        var (packed, epoch, isNamed) = (reader.UInt64(), reader.UInt64(), reader.Byte() != 0);
-        if (!reader.Complete || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+        if (!world.IsCurrent(frame.Region, frame.Epoch))
             return;
 
-        if (isNamed)
-            _heirOf[region] = epoch;
+        if (frame.IsNamed)
+            _heirOf[frame.Region] = frame.Epoch;
         else
-            _heirOf.Remove(region);
+            _heirOf.Remove(frame.Region);
     }
 
     /// <summary>A peer has run its last tick: regions go on without it, also while no coordinator records that.</summary>
-    public void PeerStopped(string peer, Guid incarnation)
+    private void OnServerStopped(string from, in ServerStopped frame)
     {
-        world.StoppedPeers[peer] = incarnation;
+        _stoppedPeers[from] = world.Peers[from];
+        world.Regions.WakeAll();
         foreach (var region in world.Regions)
             FollowMap(region);
     }
@@ -273,10 +281,7 @@ internal sealed class BackupProtocol(ServerWorld world)
             return;
 
         foreach (var stream in region.Log.Streams)
-        {
-            world.Output.Reserve(1)[0] = (byte)PeerFrameKind.Hurry;
-            world.Output.CommitPeer(stream.Replica.Server, 1, Deadline.None);
-        }
+            world.Output.Send(stream.Replica.Server, new Hurry(), Deadline.None);
     }
 
     /// <summary>Before a tick: how much a link has queued.</summary>
@@ -292,16 +297,12 @@ internal sealed class BackupProtocol(ServerWorld world)
         }
     }
 
-    /// <summary>An owner's frame arrived.</summary>
-    public void OnReplica(string peer, ReadOnlySpan<byte> frame)
+    private void OnReplicaLog(string peer, in ReplicaLog frame, ReadOnlySpan<byte> entries)
     {
-        var reader = new WireReader(frame[1..]);
-        var reset = reader.Byte() != 0;
-        var packed = reader.UInt64();
-        var epoch = reader.UInt64();
-        var number = reader.UInt64();
-        var count = reader.UInt32();
-        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+        var (reset, region, epoch, number, count) = frame;
+        var reader = new WireReader(entries);
+        using var visit = world.Trail.Enter(region);
+        if (!world.IsCurrent(region, epoch))
             return;
 
         var known = _replicas.GetValueOrDefault(region);
@@ -342,27 +343,20 @@ internal sealed class BackupProtocol(ServerWorld world)
         }
     }
 
-    /// <summary>The backup's answer arrived.</summary>
-    public void OnAnswer(Guid peerIncarnation, ReadOnlySpan<byte> frame)
+    private void OnReplicaAnswer(string from, in ReplicaAnswer answer)
     {
-        var reader = new WireReader(frame[1..]);
-        var packed = reader.UInt64();
-        var epoch = reader.UInt64();
-        var number = reader.UInt64();
-        var lost = reader.Byte() != 0;
-        if (!reader.Complete || !RegionId.TryUnpack(packed, out var id) || world.Region(id) is not { } region ||
-            region.Epoch != epoch)
+        if (world.Region(answer.Region) is not { } region || region.Epoch != answer.Epoch)
             return;
 
         foreach (var stream in region.Log.Streams)
         {
-            if (stream.Replica.Incarnation != peerIncarnation)
+            if (stream.Replica.Incarnation != world.Peers[from])
                 continue;
 
-            if (lost)
+            if (answer.NeedsCopy)
                 stream.NeedsCopy = true;
             else
-                region.Log.Answered(stream, number);
+                region.Log.Answered(stream, answer.Number);
         }
     }
 
@@ -411,7 +405,7 @@ internal sealed class BackupProtocol(ServerWorld world)
             log.SendToNext(IsLinked(next) ? next : null);
     }
 
-    private Heir? Running(Heir? peer) => peer is not null && world.StoppedPeers.GetValueOrDefault(peer.Server) == peer.Incarnation ? null : peer;
+    private Heir? Running(Heir? peer) => peer is not null && _stoppedPeers.GetValueOrDefault(peer.Server) == peer.Incarnation ? null : peer;
 
     private bool IsLinked(Heir? peer) => peer is not null && world.Peers.GetValueOrDefault(peer.Server) == peer.Incarnation;
 
@@ -426,12 +420,6 @@ internal sealed class BackupProtocol(ServerWorld world)
                 _delayed.Remove(other);
         }
 
-        var writer = new WireWriter(world.Output.Reserve(AnswerSize));
-        writer.Byte((byte)PeerFrameKind.ReplicaAnswer);
-        writer.UInt64(region.Packed);
-        writer.UInt64(epoch);
-        writer.UInt64(number);
-        writer.Byte(lost ? (byte)1 : (byte)0);
-        world.Output.CommitPeer(peer, writer.Length, Deadline.None);
+        world.Output.Send(peer, new ReplicaAnswer(region, epoch, number, lost), Deadline.None);
     }
 }

@@ -8,25 +8,20 @@ namespace PlanetarySurvival.Simulation.Sessions;
 /// Takes input packets and input runs. A client sends to its former server for a round trip after its player has moved, so that server
 /// forwards them, and the new one needs no round trip to go on.
 /// </summary>
-/// <remarks><code>
-/// offset  size  field
-///      0     1  Kind         28, or 33 for a run
-///      1     8  Player
-///      9     8  Session
-///     17     8  PlayerEpoch  at the receiver
-///     25   0/4  Tick         the sender's, in which the run's views count; only in kind 33
-///      .     n  Inputs       an InputPacket, or an InputRun
-/// </code></remarks>
-internal sealed class ClientInputs(ServerWorld world)
+internal sealed class ClientInputs(ServerWorld world, Action<Player> attach) : IFrameReceiver
 {
-    private const int HeaderSizeMax = 29;
-
     /// <summary>A client that has not followed its player after a second has to repeat its inputs at the new server.</summary>
     private const uint ForwardTicks = ProtocolLimits.TickRate;
 
     private const int ForwardedPerTickMax = 4;
 
     private readonly PlayerInput[] _inputs = new PlayerInput[InputRun.InputsMax];
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<ForwardedInputs>((_, in to, packet) => OnForwarded(to, world.Tick, packet));
+        frames.On<ForwardedRun>((_, in frame, run) => OnForwarded(frame.To, frame.Tick, run));
+    }
 
     /// <summary>Returns the snapshots that the packet acknowledges; null if it was not for a player here.</summary>
     public SnapshotsSeen? Take(Client client, ReadOnlySpan<byte> message)
@@ -54,20 +49,15 @@ internal sealed class ClientInputs(ServerWorld world)
     }
 
     /// <summary>Inputs count only for a player who has just arrived, and whose client is here to get the answers to its actions.</summary>
-    /// <param name="frame">From a peer.</param>
-    /// <param name="attach">Gives a player its standby connection.</param>
-    public void OnForwarded(ReadOnlySpan<byte> frame, Action<Player> attach)
+    private void OnForwarded(in ForwardedInputs to, uint tick, ReadOnlySpan<byte> inputs)
     {
-        var reader = new WireReader(frame[1..]);
-        var (id, session, epoch) = (new PlayerId(reader.UInt64()), reader.UInt64(), reader.UInt64());
-        var tick = frame[0] == (byte)PeerFrameKind.ForwardedRun ? reader.UInt32() : world.Tick;
-        if (reader.Failed || world.Players.GetValueOrDefault(id) is not { } player || (player.Session, player.Epoch) != (session, epoch))
+        if (world.Players.GetValueOrDefault(to.Player) is not { } player || (player.Session, player.Epoch) != (to.Session, to.Epoch))
             return;
 
         if (player.Client is null)
             attach(player);
-        if (player is { ArrivalUnconfirmed: true, Client: { Join: null } client } && client.Session == session)
-            Add(player, client, frame[^reader.Remaining..], tickShift: (long)world.Tick - tick);
+        if (player is { ArrivalUnconfirmed: true, Client: { Join: null } client } && client.Session == to.Session)
+            Add(player, client, inputs, tickShift: (long)world.Tick - tick);
     }
 
     private ReceivedInputs? Add(Player player, Client client, ReadOnlySpan<byte> message, long tickShift)
@@ -107,15 +97,10 @@ internal sealed class ClientInputs(ServerWorld world)
         if (client.Forwarded.Packets > ForwardedPerTickMax)
             return;
 
-        var kind = message is [(byte)MessageKind.InputRun, ..] ? PeerFrameKind.ForwardedRun : PeerFrameKind.ForwardedInputs;
-        var writer = new WireWriter(world.Output.Reserve(HeaderSizeMax + message.Length));
-        writer.Byte((byte)kind);
-        writer.UInt64(client.Id.Value);
-        writer.UInt64(to.Session);
-        writer.UInt64(to.PlayerEpoch);
-        if (kind == PeerFrameKind.ForwardedRun)
-            writer.UInt32(world.Tick);
-        writer.Bytes(message);
-        world.Output.CommitPeer(to.Server, writer.Length, Deadline.None);
+        var frame = new ForwardedInputs(client.Id, to.Session, to.PlayerEpoch);
+        if (message is [(byte)MessageKind.InputRun, ..])
+            world.Output.Send(to.Server, new ForwardedRun(frame, world.Tick), Deadline.None, message);
+        else
+            world.Output.Send(to.Server, frame, Deadline.None, message);
     }
 }

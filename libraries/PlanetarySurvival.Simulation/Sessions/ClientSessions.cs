@@ -10,7 +10,7 @@ using PlanetarySurvival.Simulation.Terrain;
 namespace PlanetarySurvival.Simulation.Sessions;
 
 /// <summary>Brings clients and players together: joins, stand-bys, take-overs, losses, farewells.</summary>
-internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
+internal sealed class ClientSessions(ServerWorld world, ChatStage chat) : IFrameReceiver
 {
     /// <summary>Ticks between looks at where else a client should stand by: half a second.</summary>
     private const uint TicksPerOffer = 45;
@@ -30,8 +30,6 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     private readonly Dictionary<int, Client> _clients = [];
     private readonly Dictionary<PlayerId, Client> _byPlayer = [];
     private readonly Goodbyes _goodbyes = new(world);
-    private readonly ClientInputs _inputs = new(world);
-    private Action<Player>? _arrived;
     private long _ticksByClock;
 
     public bool HasClients => _clients.Count > 0;
@@ -46,6 +44,14 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         player is { HasLeft: false, Client: { Seen.Tick: > 0 } client } && world.Tick - client.Seen.Tick < SeenTicksMax;
 
     public IsolatedLogins IsolatedLogins { get; } = new(world);
+
+    private ClientInputs Inputs => field ??= new(world, attach: Arrived);
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<LoggedOut>(OnLoggedOut);
+        Inputs.Register(frames);
+    }
 
     public void Connected(int connection, in Ticket ticket, ConnectReason reason)
     {
@@ -136,7 +142,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         switch ((MessageKind)message[0])
         {
             case MessageKind.Input or MessageKind.InputRun when !LacksRequiredGame(client):
-                if (_inputs.Take(client, message) is { } seen)
+                if (Inputs.Take(client, message) is { } seen)
                     Saw(client, client.Player!, seen);
                 break;
 
@@ -169,18 +175,15 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         }
     }
 
-    public void OnLoggedOut(ReadOnlySpan<byte> frame)
+    private void OnLoggedOut(string from, in LoggedOut frame)
     {
-        if (Goodbyes.Read(frame) is not var (player, session))
-            return;
+        var (player, session) = frame;
 
         if (_byPlayer.TryGetValue(player, out var client) && client.Session == session)
             Leave(client, DenyReason.Left, isLogout: true);
         else
             _goodbyes.Add(player, session, isLogout: true);
     }
-
-    public void OnForwardedInputs(ReadOnlySpan<byte> frame) => _inputs.OnForwarded(frame, _arrived ??= Arrived);
 
     /// <summary>As if the player had said goodbye, but for the reason that its client is told.</summary>
     public void Kick(PlayerId id, DenyReason reason = DenyReason.Kicked)

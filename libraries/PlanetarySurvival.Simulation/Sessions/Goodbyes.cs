@@ -41,19 +41,7 @@ internal sealed class Goodbyes(ServerWorld world)
             to.Server == world.Server || !world.IsLinked(to.Server))
             return;
 
-        var writer = new WireWriter(world.Output.Reserve(17));
-        writer.Byte((byte)PeerFrameKind.LoggedOut);
-        writer.UInt64(client.Id.Value);
-        writer.UInt64(client.Session);
-        world.Output.CommitPeer(to.Server, writer.Length, Deadline.None);
-    }
-
-    /// <summary>Reads what <see cref="Forward"/> has written; null if it is malformed.</summary>
-    public static (PlayerId Player, ulong Session)? Read(ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame[1..]);
-        var logout = (new PlayerId(reader.UInt64()), reader.UInt64());
-        return reader.Complete ? logout : null;
+        world.Output.Send(to.Server, new LoggedOut(client.Id, client.Session), Deadline.None);
     }
 
     /// <param name="Session">The one that has ended.</param>

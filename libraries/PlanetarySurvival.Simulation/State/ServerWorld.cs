@@ -69,6 +69,8 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     public OutputBuffer Output { get; } = output;
 
+    public FrameRouter Frames { get; } = new();
+
     /// <summary>Tells the simulator of each transfer that ends because its entity has come back, without the target's answer.</summary>
     public Action<OutgoingTransfer>? ArrivalInferred { get; set; }
 
@@ -174,9 +176,6 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>How far an orderly stop has come.</summary>
     public StopPhase StopPhase { get; set; }
-
-    /// <summary>By name, the incarnations of peers that announced their last tick. They can never be promoted.</summary>
-    public Dictionary<string, Guid> StoppedPeers { get; } = new(StringComparer.Ordinal);
 
     /// <summary>When a player that loses its client now leaves the world.</summary>
     public uint LingerUntilTick => Tick + (uint)(Options.LingerSeconds * ProtocolLimits.TickRate);

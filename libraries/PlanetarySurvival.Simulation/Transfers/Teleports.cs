@@ -14,7 +14,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// position. Before it, the destination is activated and linked to, and the client is offered a standby connection there. The order stays in the database until
 /// the arrival is durable.
 /// </summary>
-internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage game, ChatStage chat)
+internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage game, ChatStage chat) : IFrameReceiver
 {
     /// <summary>Time for the client to open its standby connection.</summary>
     private const uint OfferTicks = ProtocolLimits.TickRate / 2;
@@ -40,13 +40,8 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     /// <summary>The orders that are known to be finished. The poll asks about their players wherever they are.</summary>
     public Dictionary<(PlayerId Player, ulong Id), int>.KeyCollection Finished => _finished.Keys;
 
-    public void OnFinished(ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame[1..]);
-        var (player, id) = (new PlayerId(reader.UInt64()), reader.UInt64());
-        if (reader.Complete && id != 0)
-            _finished.TryAdd((player, id), 0);
-    }
+    public void Register(FrameRouter frames) =>
+        frames.On<TeleportFinished>((_, in frame) => _finished.TryAdd((frame.Player, frame.Order), 0));
 
     /// <summary>Takes over the open orders of some players; null if the database did not answer.</summary>
     public void Follow(IReadOnlyList<TeleportOrder>? orders)
@@ -227,13 +222,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     private void TellPeers(PlayerId player, ulong id)
     {
         foreach (var peer in world.Peers.Keys)
-        {
-            var writer = new WireWriter(world.Output.Reserve(17));
-            writer.Byte((byte)PeerFrameKind.TeleportFinished);
-            writer.UInt64(player.Value);
-            writer.UInt64(id);
-            world.Output.CommitPeer(peer, writer.Length, Deadline.None);
-        }
+            world.Output.Send(peer, new TeleportFinished(player, id), Deadline.None);
     }
 
     private void Finish(PlayerId player, ulong id)
@@ -245,4 +234,14 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
         TellPeers(player, id);
         world.Output.Requests.Add(new FinishTeleport(player, id));
     }
+}
+
+/// <summary>A teleport that the database may still list was carried out.</summary>
+internal readonly record struct TeleportFinished(PlayerId Player, ulong Order) : IPeerFrame<TeleportFinished>
+{
+    public static byte Kind => 30;
+
+    public static TeleportFinished Read(ref WireReader reader) => new(reader.Player(), reader.UInt64());
+
+    public void Write(ref WireWriter writer) => writer.Put(Player).Put(Order);
 }

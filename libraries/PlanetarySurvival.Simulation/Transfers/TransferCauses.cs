@@ -9,28 +9,17 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// </summary>
 /// <param name="channel">Delivers frames in order.</param>
 /// <param name="joinRound">Takes a checkpoint, if need be, before a region acts on something from a later round.</param>
-internal sealed class TransferCauses(TransferChannel channel, Action<OwnedRegion, ulong> joinRound)
+internal sealed class TransferCauses(TransferChannel channel, Action<OwnedRegion, ulong> joinRound) : IFrameReceiver
 {
-    private readonly Dictionary<string, (TransferId Id, LogPosition Cause, ulong Round)> _lastByPeer = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TransferCause> _lastByPeer = new(StringComparer.Ordinal);
+
+    public void Register(FrameRouter frames) => frames.On<TransferCause>((from, in cause) => _lastByPeer[from] = cause);
 
     /// <summary>Called before a frame is sent that follows from the region's entry <paramref name="number"/>.</summary>
     public void Announce(OwnedRegion region, TransferId id, ulong number, string to)
     {
-        if (!region.Dependencies.Send(number))
-            return;
-
-        var writer = channel.Begin(PeerFrameKind.TransferCause, id);
-        new LogPosition(region.Id, region.Epoch, number).Write(ref writer);
-        writer.UInt64(region.Dependencies.Round);
-        channel.Send(region, to, writer.Length);
-    }
-
-    public void OnFrame(string from, TransferId id, ref WireReader reader)
-    {
-        var cause = LogPosition.Read(ref reader);
-        var round = reader.UInt64();
-        if (reader.Complete)
-            _lastByPeer[from] = (id, cause, round);
+        if (region.Dependencies.Send(number))
+            channel.Send(region, to, new TransferCause(id, new LogPosition(region.Id, region.Epoch, number), region.Dependencies.Round));
     }
 
     /// <summary>Called before a frame changes the region.</summary>

@@ -8,14 +8,13 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// The links that transfers need beyond the <see cref="LinkPlan"/>, because a teleport or message leads to a server that is no neighbour.
 /// The server with the lower name dials, so the other one asks it through the coordinator.
 /// </summary>
-internal sealed class TransferLinks(ServerWorld world, TransferRelay relay)
+internal sealed class TransferLinks(ServerWorld world, TransferRelay relay) : IFrameReceiver
 {
     private const uint AskedTicks = 5 * ProtocolLimits.TickRate;
 
     private readonly Dictionary<string, uint> _askedUntil = new(StringComparer.Ordinal);
 
-    /// <summary>Another server needs a link.</summary>
-    public void Asked(string peer) => _askedUntil[peer] = world.Tick + AskedTicks;
+    public void Register(FrameRouter frames) => frames.On<LinkWanted>((from, in _) => _askedUntil[from] = world.Tick + AskedTicks);
 
     /// <summary>Adds the servers that links are needed to, and asks those that have none.</summary>
     public void Collect(HashSet<string> peers)
@@ -49,6 +48,6 @@ internal sealed class TransferLinks(ServerWorld world, TransferRelay relay)
     private void Want(RegionView? other, RegionId own, HashSet<string> peers)
     {
         if (other is { Owner: { } owner } && owner != world.Server && !other.Region.Touches(own) && peers.Add(owner) && !world.IsLinked(owner))
-            relay.Add(owner, [(byte)PeerFrameKind.LinkWanted]);
+            relay.Add(owner, PeerFrames.ToBytes(new LinkWanted()));
     }
 }

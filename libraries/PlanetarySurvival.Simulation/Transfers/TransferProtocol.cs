@@ -14,18 +14,9 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// </summary>
 /// <remarks>
 /// A transfer is addressed to a cell, the smallest possible region. The region around that cell decides, so a query finds the decision across splits and
-/// merges. Each frame is a kind and a TransferId (20 bytes), followed by:
-/// <code>
-/// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region;
-///           for a teleport then the Teleport (9)
-/// entity    target cell (8), EntityRecord, TransferPayload, the entity's timers: the commit of anything but a player
-/// arrived   nothing: a player's arrival is durable, and the answer waits for the database
-/// answer    arrived (1), Traveller (16)
-/// close     lowest open id of the source region (20)
-/// question  Traveller (16), target cell (8), epoch of the querying region (8)
-/// cause     LogPosition (24), round (8): see TransferCauses
-/// </code></remarks>
-internal sealed class TransferProtocol
+/// merges.
+/// </remarks>
+internal sealed class TransferProtocol : IFrameReceiver
 {
     private readonly ServerWorld _world;
     private readonly TransferChannel _channel;
@@ -44,6 +35,13 @@ internal sealed class TransferProtocol
         _target = new TransferTarget(world, errands, links, messages, places, _channel, _causes, _source);
     }
 
+    public void Register(FrameRouter frames)
+    {
+        _causes.Register(frames);
+        _source.Register(frames);
+        _target.Register(frames);
+    }
+
     public void Step()
     {
         foreach (var region in _world.DueRegions)
@@ -57,45 +55,10 @@ internal sealed class TransferProtocol
 
         // Frames that these cause are delivered in the next tick.
         for (var i = _channel.Loopback.Count; i > 0; i--)
-            OnFrame(_world.Server, _channel.Loopback.Dequeue());
+            _world.Frames.Receive(_world.Server, _channel.Loopback.Dequeue());
     }
 
     public void SendDurableCloses() => _source.SendDurableCloses();
 
     public void ForgetReplacedSources() => _target.ForgetReplacedSources();
-
-    public void OnFrame(string from, ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame);
-        var kind = (PeerFrameKind)reader.Byte();
-        var id = TransferId.Read(ref reader);
-        if (reader.Failed)
-            return;
-
-        switch (kind)
-        {
-            case PeerFrameKind.TransferCause:
-                _causes.OnFrame(from, id, ref reader);
-                break;
-
-            case PeerFrameKind.TransferCommit:
-                _target.OnPlayerCommit(from, id, ref reader);
-                break;
-            case PeerFrameKind.EntityCommit:
-                _target.OnEntityCommit(from, id, ref reader);
-                break;
-            case PeerFrameKind.TransferArrived when reader.Complete:
-                _source.OnArrived(from, id);
-                break;
-            case PeerFrameKind.TransferAnswer:
-                _source.OnAnswer(from, id, ref reader);
-                break;
-            case PeerFrameKind.TransferClose:
-                _target.OnClose(from, id, ref reader);
-                break;
-            case PeerFrameKind.TransferQuestion:
-                _target.OnQuery(from, id, ref reader);
-                break;
-        }
-    }
 }

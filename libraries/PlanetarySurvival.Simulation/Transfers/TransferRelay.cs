@@ -22,15 +22,8 @@ internal sealed class TransferRelay(ServerWorld world)
 
     private readonly List<(RelayedFrame Frame, uint UntilTick)> _frames = [];
 
-    public static bool MayCarry(ReadOnlySpan<byte> frame) =>
-        frame is [(byte)PeerFrameKind.TransferQuestion or (byte)PeerFrameKind.TransferAnswer, ..] or [(byte)PeerFrameKind.LinkWanted];
-
-    public void Add(string to, ReadOnlySpan<byte> frame)
+    public void Add(string to, byte[] payload)
     {
-        if (!MayCarry(frame))
-            return;
-
-        var payload = frame.ToArray();
         _frames.RemoveAll(known => known.Frame.Server == to && known.Frame.Payload.AsSpan().SequenceEqual(payload));
         if (_frames.Count < FramesMax)
             _frames.Add((new RelayedFrame(to, payload), world.Tick + KeptTicks));

@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <summary>The source's side of the <see cref="TransferProtocol"/>: it begins, commits, aborts and closes transfers.</summary>
 internal sealed class TransferSource(
     ServerWorld world, Errands errands, BorderLinks links, Teleports teleports, TransferChannel channel, TransferCauses causes,
-    ChatStage chat)
+    ChatStage chat) : IFrameReceiver
 {
     /// <summary>An unanswered commit or query is repeated every 100 ms at first.</summary>
     private const uint TicksPerRepeat = 9;
@@ -30,11 +30,15 @@ internal sealed class TransferSource(
     /// <summary>After a target had no room for an item drop, none rolls out of the region for five seconds.</summary>
     private const uint DropRetryTicks = 5 * ProtocolLimits.TickRate;
 
-    private const int CommitTimeOffset = 1 + TransferId.Size + 8;
-
     private readonly List<OutgoingTransfer> _scratch = [];
     private readonly List<Player> _crossing = [];
     private readonly LeavingEntities _leavingDrops = new(world);
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<TransferArrived>(OnTransferArrived);
+        frames.On<TransferAnswer>(OnTransferAnswer);
+    }
 
     public void Step(OwnedRegion region)
     {
@@ -173,7 +177,7 @@ internal sealed class TransferSource(
             // An exchange in an earlier epoch is in the database once the first entry of this one is.
             transfer.CauseNumber = Math.Max(1, Math.Max(player.ArrivalNumber, player.ExchangedNumber));
             transfer.Committed = player.Record();
-            Commit(region, transfer, owner, WriteCommit(region, transfer, target, player));
+            Commit(region, transfer, owner, CommitOf(region, transfer, target, player));
             player.Client?.Forwarding = new InputForwarding(owner, player.Session, player.Epoch + 1, world.Tick);
         }
         else if (world.Tick - transfer.BeganTick > IntentTicksMax || target.DistanceMetres(player.Place) > transfer.MetresMax)
@@ -192,7 +196,8 @@ internal sealed class TransferSource(
         {
             transfer.CauseNumber = transfer.Number;
             region.Entities.Freeze(drop.Body.Id);
-            Commit(region, transfer, owner, WriteCommit(transfer, drop, region.Bodiless.Timers.AttachedTo(drop.Body.Id)));
+            var timers = region.Bodiless.Timers.AttachedTo(drop.Body.Id);
+            Commit(region, transfer, owner, new EntityCommit(transfer.Id, transfer.Target, transfer.Payload, drop, timers));
         }
         else if (world.Tick - transfer.BeganTick > IntentTicksMax)
         {
@@ -201,7 +206,7 @@ internal sealed class TransferSource(
         }
     }
 
-    private void Commit(OwnedRegion region, OutgoingTransfer transfer, string owner, byte[] commit)
+    private void Commit(OwnedRegion region, OutgoingTransfer transfer, string owner, ICommit commit)
     {
         Invariant.Holds(transfer.State == TransferState.Intended, "a transfer is committed once");
         Invariant.AtMost(transfer.Number, region.Durability.DurableNumber, "an intent is durable before its commit (T1)");
@@ -223,67 +228,40 @@ internal sealed class TransferSource(
         world.Output.Requests.Add(new TransferFailed(player.Id, region.Id));
     }
 
-    private byte[] WriteCommit(OwnedRegion region, OutgoingTransfer transfer, RegionId target, Player player)
+    private static TransferCommit CommitOf(OwnedRegion region, OutgoingTransfer transfer, RegionId target, Player player)
     {
         var body = transfer.Teleport is { } teleport
             ? Teleports.At(player.Body, teleport.Place, target.Origin)
             : player.Body with { Position = WorldPosition.Rebase(player.Body.Position, region.Origin, target.Origin) };
-        var record = player.Record() with { Region = target, Body = body };
-        var buffer = world.Output.Reserve(TransferChannel.FrameSizeMax + record.Extension.Bytes.Length);
-        var writer = new WireWriter(buffer);
-        writer.Byte((byte)PeerFrameKind.TransferCommit);
-        transfer.Id.Write(ref writer);
-        writer.UInt64(transfer.Target.Packed);
-        writer.UInt32(0); // at CommitTimeOffset, set for each repetition
-        record.Write(ref writer);
-        transfer.Teleport?.Write(ref writer);
-
-        return buffer[..writer.Length].ToArray();
-    }
-
-    private byte[] WriteCommit(OutgoingTransfer transfer, in EntityRecord drop, GameTimer[] timers)
-    {
-        var buffer = world.Output.Reserve(TransferChannel.FrameSizeMax + drop.SizeBound() + timers.Length * EntityFormat.SizeMax);
-        var writer = new WireWriter(buffer);
-        writer.Byte((byte)PeerFrameKind.EntityCommit);
-        transfer.Id.Write(ref writer);
-        writer.UInt64(transfer.Target.Packed);
-        transfer.Payload.Write(ref writer, drop);
-        foreach (var timer in timers)
-            timer.ToEntity().Write(ref writer);
-        return buffer[..writer.Length].ToArray();
+        return new(transfer.Id, transfer.Target, Time: 0, player.Record() with { Region = target, Body = body }, transfer.Teleport);
     }
 
     private void SendCommit(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
         (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
         causes.Announce(region, transfer.Id, transfer.CauseNumber, owner);
-        var frame = world.Output.Reserve(transfer.Commit.Length);
-        transfer.Commit.CopyTo(frame);
+        if (transfer.Commit is EntityCommit ofEntity)
+            channel.Send(region, owner, ofEntity);
 
         // The client keeps sending inputs while the player is frozen, and needs that time to catch up at the target. If the player went to a
         // region that this server has lost since, its budget is unknown, as after a failover.
-        if (!transfer.Traveller.IsEntity)
+        if (transfer.Commit is TransferCommit ofPlayer)
         {
             var left = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Time ?? TimeBudget.Full(world.Now);
-            BinaryPrimitives.WriteUInt32LittleEndian(frame[CommitTimeOffset..], left.Pack(world.Date));
+            channel.Send(region, owner, ofPlayer with { Time = left.Pack(world.Date) });
         }
-
-        channel.Send(region, owner, transfer.Commit.Length);
     }
 
     private void SendQuery(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
         (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
         transfer.WasQueried = true;
-        var writer = channel.Begin(PeerFrameKind.TransferQuestion, transfer.Id);
-        transfer.Intent.Write(ref writer);
-        writer.UInt64(region.Epoch);
-        channel.Send(region, owner, writer.Length);
+        channel.Send(region, owner, new TransferQuery(transfer.Id, transfer.Intent, region.Epoch));
     }
 
-    public void OnArrived(string from, TransferId id)
+    private void OnTransferArrived(string from, in TransferArrived frame)
     {
+        var id = frame.Id;
         if (world.RegionAround(id.Source)?.Transfers.Outgoing.GetValueOrDefault(id) is not { State: not TransferState.Intended } transfer)
             return;
 
@@ -296,17 +274,13 @@ internal sealed class TransferSource(
         world.NoteLeft(player, from);
     }
 
-    public void OnAnswer(string from, TransferId id, ref WireReader reader)
+    private void OnTransferAnswer(string from, in TransferAnswer answer)
     {
-        var decision = TransferDecision.Read(ref reader);
-        if (!reader.Complete)
-            return;
-
         // The region that now covers the source holds its open transfers. After a restore its parts may.
         foreach (var region in world.Regions)
         {
-            if (region.IsAuthoritative && region.Id.Overlaps(id.Source))
-                OnAnswer(region, from, id, decision.Arrived);
+            if (region.IsAuthoritative && region.Id.Overlaps(answer.Id.Source))
+                OnAnswer(region, from, answer.Id, answer.Decision.Arrived);
         }
     }
 
@@ -421,9 +395,7 @@ internal sealed class TransferSource(
     {
         // The target forgets its decisions on item drops too. A checkpoint that still asked about one would keep a drop that has arrived.
         causes.Announce(region, id, region.Transfers.DropClosedNumber, to);
-        var writer = channel.Begin(PeerFrameKind.TransferClose, id);
-        region.Transfers.LowestOpen().Write(ref writer);
-        channel.Send(region, to, writer.Length);
+        channel.Send(region, to, new TransferClose(id, region.Transfers.LowestOpen()));
     }
 
     /// <summary>

@@ -14,7 +14,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <summary>The target's side of the <see cref="TransferProtocol"/>: it decides each transfer once and keeps the decision until it is closed.</summary>
 internal sealed class TransferTarget(
     ServerWorld world, Errands errands, BorderLinks links, Messages messages, PlaceEffects places, TransferChannel channel,
-    TransferCauses causes, TransferSource outgoing)
+    TransferCauses causes, TransferSource outgoing) : IFrameReceiver
 {
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
     private const double WalkingLoadMax = 0.85;
@@ -23,6 +23,14 @@ internal sealed class TransferTarget(
     private readonly List<(TransferId Id, string To)> _answered = [];
     private readonly List<TransferId> _announced = [];
     private Dictionary<RegionId, uint> _replacedSince = [];
+
+    public void Register(FrameRouter frames)
+    {
+        frames.On<TransferCommit>(OnTransferCommit);
+        frames.On<EntityCommit>(OnEntityCommit);
+        frames.On<TransferClose>(OnTransferClose);
+        frames.On<TransferQuery>(OnTransferQuery);
+    }
 
     /// <summary>Sends each answer as soon as its decision is durable, without waiting for the commit to be repeated (rule T6).</summary>
     public void Step(OwnedRegion region)
@@ -46,15 +54,10 @@ internal sealed class TransferTarget(
         _answered.Clear();
     }
 
-    public void OnPlayerCommit(string from, TransferId id, ref WireReader reader)
+    private void OnTransferCommit(string from, in TransferCommit commit)
     {
-        var packed = reader.UInt64();
-        var time = TimeBudget.Unpack(reader.UInt32(), world.Now, world.Date);
-        var record = PlayerRecord.Read(ref reader);
-        var teleport = reader.Remaining == 0 || reader.Failed
-            ? null
-            : Teleport.Read(ref reader, WorldPosition.From(record.Region.Origin, record.Body.Position));
-        if (!reader.Complete || Undecided(from, id, packed) is not { } region || !record.Region.Overlaps(region.Id))
+        var (id, cell, time, record, teleport) = commit;
+        if (Undecided(from, id, cell) is not { } region || !record.Region.Overlaps(region.Id))
             return;
 
         if (teleport is not null)
@@ -65,15 +68,13 @@ internal sealed class TransferTarget(
         if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
         else
-            Arrive(region, id, record.In(region.Id), time, from).Landing = teleport;
+            Arrive(region, id, record.In(region.Id), TimeBudget.Unpack(time, world.Now, world.Date), from).Landing = teleport;
     }
 
-    public void OnEntityCommit(string from, TransferId id, ref WireReader reader)
+    private void OnEntityCommit(string from, in EntityCommit commit)
     {
-        var packed = reader.UInt64();
-        var payload = TransferPayload.Read(ref reader, out var entity);
-        var timers = ReadTimers(ref reader);
-        if (!reader.Complete || Undecided(from, id, packed) is not { } region)
+        var (id, cell, payload, entity, timers) = commit;
+        if (Undecided(from, id, cell) is not { } region)
             return;
 
         causes.Accept(region, id, from);
@@ -103,21 +104,6 @@ internal sealed class TransferTarget(
         Decide(region, id, arrived, traveller);
     }
 
-    // They fill the rest of the commit.
-    private static List<GameTimer> ReadTimers(ref WireReader reader)
-    {
-        var timers = new List<GameTimer>();
-        while (!reader.Failed && reader.Remaining > 0)
-        {
-            if (EntityFormat.Read(ref reader) is { HasBody: false } row && BodilessFormat.Read(row) is GameTimer timer)
-                timers.Add(timer);
-            else
-                reader.Fail();
-        }
-
-        return timers;
-    }
-
     /// <summary>Players who are in the world already go before those who log in, and a teleport may be a player's only way out.</summary>
     private bool HasRoom(bool isTeleport) =>
         world.Overload <= (isTeleport ? TeleportLoadMax : WalkingLoadMax) &&
@@ -129,11 +115,10 @@ internal sealed class TransferTarget(
         : region.Id.Contains(traveller.Body.Place) && region.Entities.Add(traveller) == BodyRefusal.None;
 
     /// <summary>The region that has to decide on a commit, or null. A commit that is already decided is answered again.</summary>
-    private OwnedRegion? Undecided(string from, TransferId id, ulong packed)
+    private OwnedRegion? Undecided(string from, TransferId id, RegionId target)
     {
         // A replaced source is ignored; its successor queries instead (rule T2).
-        if (!RegionId.TryUnpack(packed, out var target) || !world.IsCurrent(id.Source, id.Epoch) ||
-            world.RegionAround(target) is not { IsAuthoritative: true } region)
+        if (!world.IsCurrent(id.Source, id.Epoch) || world.RegionAround(target) is not { IsAuthoritative: true } region)
             return null;
 
         if (!region.Transfers.Outcomes.TryGetValue(id, out var known))
@@ -204,7 +189,7 @@ internal sealed class TransferTarget(
             causes.Announce(region, id, outcome.Number, to);
         }
 
-        Answer(region, id, outcome.Decision, to);
+        channel.Send(region, to, new TransferAnswer(id, outcome.Decision));
         return true;
     }
 
@@ -215,15 +200,8 @@ internal sealed class TransferTarget(
             (to != world.Server && !world.IsLinked(to)))
             return false;
 
-        channel.Send(region, to, channel.Begin(PeerFrameKind.TransferArrived, id).Length);
+        channel.Send(region, to, new TransferArrived(id));
         return true;
-    }
-
-    private void Answer(OwnedRegion region, TransferId id, in TransferDecision decision, string to)
-    {
-        var writer = channel.Begin(PeerFrameKind.TransferAnswer, id);
-        decision.Write(ref writer);
-        channel.Send(region, to, writer.Length);
     }
 
     /// <summary>
@@ -250,10 +228,10 @@ internal sealed class TransferTarget(
         _replacedSince = replacedSince;
     }
 
-    public void OnClose(string from, TransferId id, ref WireReader reader)
+    private void OnTransferClose(string from, in TransferClose close)
     {
-        var lowestOpen = TransferId.Read(ref reader);
-        if (!reader.Complete || lowestOpen.Source != id.Source || !world.IsCurrent(lowestOpen.Source, lowestOpen.Epoch))
+        var (id, lowestOpen) = close;
+        if (lowestOpen.Source != id.Source || !world.IsCurrent(lowestOpen.Source, lowestOpen.Epoch))
             return;
 
         foreach (var region in world.Regions)
@@ -267,23 +245,21 @@ internal sealed class TransferTarget(
         }
     }
 
-    public void OnQuery(string from, TransferId id, ref WireReader reader)
+    private void OnTransferQuery(string from, in TransferQuery query)
     {
-        var (traveller, target) = TransferIntent.Read(ref reader);
-        var senderEpoch = reader.UInt64();
+        var (id, (traveller, target), senderEpoch) = query;
 
         // The query makes its sender's epoch known, so the previous owner's commit is ignored from now on (rule T2).
         // After a restore the sender may be one of the source's parts, whose epochs differ.
         var isDivided = world.Map.RegionAround(id.Source) is null && world.Map.Epochs.HasParts(id.Source);
-        if (!reader.Complete || !(isDivided || world.IsCurrent(id.Source, senderEpoch)) ||
-            world.RegionAround(target) is not { IsAuthoritative: true } region)
+        if (!(isDivided || world.IsCurrent(id.Source, senderEpoch)) || world.RegionAround(target) is not { IsAuthoritative: true } region)
             return;
 
         if (!region.Transfers.Outcomes.ContainsKey(id) && region.Transfers.IsBelowWatermark(id))
         {
             // The source closed this transfer, so it only asks if a forfeit has rolled it back. It keeps what it has; a player's row then decides.
             if (senderEpoch > id.Epoch)
-                Answer(region, id, new TransferDecision(Arrived: false, traveller), from);
+                channel.Send(region, from, new TransferAnswer(id, new TransferDecision(Arrived: false, traveller)));
             return;
         }
 

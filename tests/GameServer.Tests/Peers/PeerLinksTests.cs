@@ -77,7 +77,7 @@ public class PeerLinksTests
         await Wait.UntilAsync(
             () =>
             {
-                a.Get<MeshInbox>().Add(map, [], [new RelayedFrame(far.Name, [(byte)PeerFrameKind.LinkWanted])]);
+                a.Get<MeshInbox>().Add(map, [], [new RelayedFrame(far.Name, [LinkWanted.Kind])]);
                 return far.Get<PeerLinks>().Links.Count == 1;
             },
             "a link to the far server");

@@ -20,12 +20,12 @@ public sealed class FuzzTests
     {
         foreach (var seed in Sweep.Seeds(60, 2))
         {
-            var (frames, random) = (new Dictionary<PeerFrameKind, List<byte[]>>(), new Random(seed));
+            var (frames, random) = (new Dictionary<byte, List<byte[]>>(), new Random(seed));
             var mesh = new Scenario(servers: 2, seed, editedChunksKept: 0);
             var (sender, victim) = (mesh.Servers["game-server-0"], mesh.Servers["game-server-1"].Simulation);
             mesh.Carries = (from, _, frame) =>
             {
-                if (from == sender && (frames.TryGetValue((PeerFrameKind)frame[0], out var known) || frames.TryAdd((PeerFrameKind)frame[0], known = [])))
+                if (from == sender && (frames.TryGetValue(frame[0], out var known) || frames.TryAdd(frame[0], known = [])))
                     known.Add(frame);
                 return true;
             };
@@ -38,7 +38,7 @@ public sealed class FuzzTests
             {
                 var frame = Mutate(kinds[random.Next(kinds.Length)], random, keptBytes: i < 20_000 ? 21 : 0);
                 if (frame.Length > 0 && random.Next(20) == 0)
-                    frame[0] = (byte)random.Next(1, (int)Enum.GetValues<PeerFrameKind>().Max() + 1);
+                    frame[0] = (byte)random.Next(1, victim.World.Frames.Types.Count() + 8);
                 Survive(frame, seed, () => victim.PeerMessage(sender.Name, sender.Incarnation, frame));
                 if (i % 100 == 0)
                     Survive(frame, seed, () => Step(victim, ++tick));

@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
@@ -109,11 +110,11 @@ public sealed class GameToolTests
         var place = GameRig.Beside(1, 1);
         var covered = RegionId.At(GameRig.Beside(-1, 1));
         var neighbour = RegionId.At(place).Packed;
-        byte[] header = [(byte)PeerFrameKind.EntitiesCover, .. BitConverter.GetBytes(neighbour), .. BitConverter.GetBytes(1L)];
+        byte[] header = [EntitiesCover.Kind, .. BitConverter.GetBytes(neighbour), .. BitConverter.GetBytes(1L)];
 
-        copies.OnCover([.. header, 0, .. BitConverter.GetBytes(covered.Packed)]);
+        rig.Replica.World.Frames.Receive("owner", [.. header, 0, .. BitConverter.GetBytes(covered.Packed)]);
         Assert.False(copies.IsComplete(place, covered), "The list itself has not come.");
-        copies.OnCover([.. header, 1, .. BitConverter.GetBytes(covered.Packed)]);
+        rig.Replica.World.Frames.Receive("owner", [.. header, 1, .. BitConverter.GetBytes(covered.Packed)]);
         Assert.True(copies.IsComplete(place, covered));
         Assert.False(copies.IsComplete(place, RegionId.At(GameRig.Beside(1, -1))));
         rig.Run(3 * ProtocolLimits.TickRate);

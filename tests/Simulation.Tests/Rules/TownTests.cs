@@ -26,7 +26,7 @@ public sealed class TownTests
     {
         var town = Town(700, metres: 250);
         var world = new GameRig(GameDefinition.Of<Survival>(), town).Owner.World;
-        var copies = new EntityCopies(world, new EntityLists(world), new Vicinity(world, new GhostExchange(world)));
+        var copies = new EntityCopies(world, new Vicinity(world, new GhostExchange(world)));
         var networks = new MachineNetworks(world, new KnownStructures(world, copies), new Access(world));
         var expected = BaseLayout.Connect(town.Select(one => (one.KindIn(world.Content)!, one.Body, one.Owner)), (_, _) => false);
 
@@ -69,7 +69,7 @@ public sealed class TownTests
         var (isCut, longest) = (false, 0);
         mesh.Carries = (_, _, frame) =>
         {
-            var isList = frame[0] == (byte)PeerFrameKind.Entities;
+            var isList = frame[0] == EntityList.Kind;
             longest = Math.Max(longest, isList ? frame.Length : 0);
             return !(isList && isCut);
         };
@@ -124,7 +124,7 @@ public sealed class TownTests
     public void With_nobody_near_only_the_friend_lists_that_grant_a_connection_stay_polled(bool areFriends)
     {
         var world = new GameRig(GameDefinition.Of<Survival>(), Town(100, metres: 40)).Owner.World;
-        var copies = new EntityCopies(world, new EntityLists(world), new Vicinity(world, new GhostExchange(world)));
+        var copies = new EntityCopies(world, new Vicinity(world, new GhostExchange(world)));
         var access = new Access(world);
         var networks = new MachineNetworks(world, new KnownStructures(world, copies), access);
         PlayerId[] granting = areFriends ? [new(1)] : [];
@@ -174,7 +174,7 @@ public sealed class TownTests
         var door = LockedHabitat.Built(1, "door", GameRig.Beside(1, 500), owner: 1);
         var world = new GameRig(GameDefinition.Of<Survival>(), [door]).Owner.World;
         var ghosts = new GhostExchange(world);
-        var copies = new EntityCopies(world, new EntityLists(world), new Vicinity(world, ghosts));
+        var copies = new EntityCopies(world, new Vicinity(world, ghosts));
         var surroundings = new Surroundings(world, ghosts, copies, new LagCompensation(world, new Scene()));
 
         Assert.Empty(surroundings.EntitiesAround(GameRig.Beside(-600, 500)));

@@ -248,7 +248,7 @@ public class BuildersTests
 
         var frame = new byte[400];
         var writer = new WireWriter(frame);
-        writer.Byte((byte)PeerFrameKind.EntityCommit);
+        writer.Byte(EntityCommit.Kind);
         new TransferId(mesh.Regions.First(view => view.Owner == sender.Name).Region, 1, 1).Write(ref writer);
         writer.UInt64(here.Region.PartAt(here.Region.Origin, RegionId.LevelMax).Packed);
         new TransferPayload.Items(client.Id, 1).Write(ref writer, built);

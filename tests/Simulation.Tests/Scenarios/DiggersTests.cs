@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -64,7 +65,7 @@ public class DiggersTests
         mesh.Kill(restarted);
         mesh.Run(90 * 3, AssertOpen);
         mesh.Start(restarted);
-        mesh.Carries = (_, to, frame) => to != restarted || (PeerFrameKind)frame[0] is not (PeerFrameKind.Ground or PeerFrameKind.GroundList);
+        mesh.Carries = (_, to, frame) => to != restarted || (frame[0] != ChunkCopy.Kind && frame[0] != ChunkList.Kind);
         mesh.Run(90 * 2, AssertOpen);
 
         // Now it is the backup of some.

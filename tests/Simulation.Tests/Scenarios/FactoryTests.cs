@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -96,7 +97,7 @@ public class FactoryTests
         factory.Put(100);
         TotalCrashTests.KillAll(mesh);
         mesh.Time += TimeSpan.FromSeconds(secondsBehind);
-        mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Entities;
+        mesh.Carries = (_, _, frame) => frame[0] != EntityList.Kind;
         mesh.Run(90 * secondsLate);
 
         // A new link brings all copies again.
@@ -118,7 +119,7 @@ public class FactoryTests
         factory.Put(10);
         TotalCrashTests.KillAll(mesh);
         mesh.Time += TimeSpan.FromMinutes(5);
-        mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Entities;
+        mesh.Carries = (_, _, frame) => frame[0] != EntityList.Kind;
         mesh.Run(90 * 15);
 
         factory.Put(10);
@@ -151,7 +152,7 @@ public class FactoryTests
         var factory = Build(mesh, "with a border before the smelter");
         factory.Put(10);
         var isAway = true;
-        mesh.Carries = (_, _, frame) => !(isAway && (PeerFrameKind)frame[0] == PeerFrameKind.EntityCommit);
+        mesh.Carries = (_, _, frame) => !(isAway && frame[0] == EntityCommit.Kind);
 
         mesh.Run(90 * 60);
         Assert.DoesNotContain(mesh.AllLumps(), lump => lump.Structure?.Contents[Plate.Number] > 0);

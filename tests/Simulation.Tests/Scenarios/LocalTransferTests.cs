@@ -70,7 +70,7 @@ public sealed class LocalTransferTests
     [InlineData(true)]
     public void T6_a_late_answer_does_not_take_a_player_that_has_returned_out_of_the_log(bool leavesAgain)
     {
-        _mesh.Carries = (_, _, frame) => frame[0] != (byte)PeerFrameKind.TransferAnswer;
+        _mesh.Carries = (_, _, frame) => frame[0] != TransferAnswer.Kind;
         GoTo(10, 10);
         GoTo(-10, 10);
         _client.IsDone = !leavesAgain;

@@ -1,5 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -33,7 +35,7 @@ public class LongTickTests
     [Fact]
     public void An_action_across_a_border_gets_its_answer()
     {
-        var dug = DigWithStall(() => StallOn(PeerFrameKind.Errand), isAcrossBorder: true).Answers.Values;
+        var dug = DigWithStall(() => StallOn(RemoteActionRequest.Kind), isAcrossBorder: true).Answers.Values;
 
         Assert.Equal(ActionRefusal.None, Assert.Single(dug).Refusal);
     }
@@ -62,7 +64,7 @@ public class LongTickTests
     [Fact]
     public void The_neighbours_get_a_terrain_edit()
     {
-        DigWithStall(() => StallOn(PeerFrameKind.Ground), isAcrossBorder: false);
+        DigWithStall(() => StallOn(ChunkCopy.Kind), isAcrossBorder: false);
 
         foreach (var (chunk, stamp) in DiggersTests.Ground(_mesh))
             Assert.All(_mesh.Servers.Values, node => Assert.Equal(stamp, node.Simulation.World.Ground.StampOf(chunk)));
@@ -70,10 +72,11 @@ public class LongTickTests
 
     /// <summary>Without the lists, terrain stays unknown and machines near the border stand still.</summary>
     [Theory]
-    [InlineData((byte)PeerFrameKind.GroundList)]
-    [InlineData((byte)PeerFrameKind.Entities)]
-    public void The_neighbours_get_the_list_of_each_region_even_if_it_is_empty(byte kind)
+    [InlineData(true)]
+    [InlineData(false)]
+    public void The_neighbours_get_the_list_of_each_region_even_if_it_is_empty(bool ofTerrain)
     {
+        var kind = ofTerrain ? ChunkList.Kind : EntityList.Kind;
         var listed = new HashSet<(string Peer, ulong Region)>();
         _mesh.Carries = (_, to, frame) =>
         {
@@ -106,7 +109,7 @@ public class LongTickTests
 
     private void StallOn(MessageKind kind) => StallOn((byte)kind, toPeer: false);
 
-    private void StallOn(PeerFrameKind kind) => StallOn((byte)kind, toPeer: true);
+    private void StallOn(byte kind) => StallOn(kind, toPeer: true);
 
     private void StallOn(byte kind, bool toPeer) => _mesh.Stalls = node =>
     {

@@ -72,12 +72,13 @@ public class ReportTests
         heard.Follow(absent, "game-server-1");
         var frame = Assert.Single(Sent(heard));
 
-        var next = new HeardLines(node.World);
+        var (next, frames) = (new HeardLines(node.World), new FrameRouter());
+        next.Register(frames);
         next.Follow(absent, "game-server-1");
         Assert.Empty(Sent(next));
-        next.OnFrame(frame);
+        frames.Receive("game-server-1", frame);
         Assert.Equal(frame, Assert.Single(Sent(next)));
-        next.OnFrame(frame);
+        frames.Receive("game-server-1", frame);
         Assert.Empty(Sent(next));
 
         byte[][] Sent(HeardLines lines)

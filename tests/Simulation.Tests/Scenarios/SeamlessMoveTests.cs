@@ -52,7 +52,7 @@ public class SeamlessMoveTests
         var (mesh, client) = Playing(clientTicks: 1);
         mesh.ReleaseTicks = 30;
         var region = client.Last.Region;
-        mesh.Carries = (from, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Replica || from.Simulation.World.Region(region) is not null;
+        mesh.Carries = (from, _, frame) => frame[0] != ReplicaLog.Kind || from.Simulation.World.Region(region) is not null;
 
         Migrate(mesh, client);
 

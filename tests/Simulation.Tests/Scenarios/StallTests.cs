@@ -16,7 +16,7 @@ public class StallTests
         var heldUntil = 0u;
         mesh.Carries = (from, to, frame) =>
         {
-            if (heldUntil != 0 || (PeerFrameKind)frame[0] != PeerFrameKind.TransferCommit)
+            if (heldUntil != 0 || frame[0] != TransferCommit.Kind)
                 return true;
 
             heldUntil = mesh.Tick + (uint)(90 * seconds);

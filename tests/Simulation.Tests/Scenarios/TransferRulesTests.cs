@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -12,8 +13,8 @@ public sealed class TransferRulesTests
 {
     private readonly Scenario _mesh = new(servers: 3, seed: 1, hasDisks: true);
     private readonly ScriptedPlayer _client;
-    private readonly HashSet<(PeerFrameKind Kind, string? From, string? To)> _held = [];
-    private readonly List<(PeerFrameKind Kind, string From, string To, byte[] Frame)> _sent = [];
+    private readonly HashSet<(byte Kind, string? From, string? To)> _held = [];
+    private readonly List<(byte Kind, string From, string To, byte[] Frame)> _sent = [];
     private readonly string _source;
     private readonly string _target;
 
@@ -23,7 +24,7 @@ public sealed class TransferRulesTests
         _client = WalkersTests.Walker(_mesh, 1);
         _mesh.Carries = (node, to, frame) =>
         {
-            _sent.Add(((PeerFrameKind)frame[0], node.Name, to, frame));
+            _sent.Add((frame[0], node.Name, to, frame));
             return !_held.Contains((_sent[^1].Kind, node.Name, null)) && !_held.Contains((_sent[^1].Kind, null, to));
         };
         while (Leaving is null)
@@ -42,10 +43,10 @@ public sealed class TransferRulesTests
     [Fact]
     public void T1_an_intent_that_the_backup_does_not_have_sends_nobody_away()
     {
-        _held.Add((PeerFrameKind.ReplicaAnswer, null, _source));
+        _held.Add((ReplicaAnswer.Kind, null, _source));
         _mesh.Run(60);
 
-        Assert.Equal(0, Sent(PeerFrameKind.TransferCommit, _source));
+        Assert.Equal(0, Sent(TransferCommit.Kind, _source));
         Assert.Equal(_source, Holder);
 
         _held.Clear();
@@ -56,7 +57,7 @@ public sealed class TransferRulesTests
     public void T5_an_intent_that_cannot_be_committed_is_aborted_and_counts_as_a_failed_transfer()
     {
         var player = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
-        _held.Add((PeerFrameKind.ReplicaAnswer, null, _source));
+        _held.Add((ReplicaAnswer.Kind, null, _source));
 
         // The player stays just beyond the boundary, so it is not stopped there, which would count too.
         var body = player.Body;
@@ -85,12 +86,12 @@ public sealed class TransferRulesTests
     [Fact]
     public void T2_the_commit_of_an_owner_that_was_replaced_is_not_heard()
     {
-        _held.Add((PeerFrameKind.TransferCommit, _source, null));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
-        var commit = _sent.First(sent => sent.Kind == PeerFrameKind.TransferCommit).Frame;
+        _held.Add((TransferCommit.Kind, _source, null));
+        RunUntilSent(TransferCommit.Kind, _source);
+        var commit = _sent.First(sent => sent.Kind == TransferCommit.Kind).Frame;
 
         // Nobody has asked the target yet: it knows of the next epoch from the map alone, and the former owner lives.
-        _held.Add((PeerFrameKind.TransferQuestion, null, _target));
+        _held.Add((TransferQuery.Kind, null, _target));
         _mesh.Move(_client.Last.Region);
         _mesh.Run(60);
         Assert.Equal(2ul, _mesh.Regions.Single(view => view.Region == _client.Last.Region).Epoch);
@@ -106,15 +107,15 @@ public sealed class TransferRulesTests
     [Fact]
     public void T3_whoever_goes_on_for_a_dead_source_moves_the_player_only_when_the_target_has_answered()
     {
-        _held.Add((PeerFrameKind.TransferCommit, _source, null));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
-        _held.Add((PeerFrameKind.TransferAnswer, _target, null));
+        _held.Add((TransferCommit.Kind, _source, null));
+        RunUntilSent(TransferCommit.Kind, _source);
+        _held.Add((TransferAnswer.Kind, _target, null));
         _mesh.Kill(_source);
         _mesh.Run(20);
         var applied = _client.Last.AppliedInput;
         _mesh.Run(100);
 
-        Assert.True(_sent.Exists(sent => sent.Kind == PeerFrameKind.TransferQuestion && sent.To == _target) || Holder == _target);
+        Assert.True(_sent.Exists(sent => sent.Kind == TransferQuery.Kind && sent.To == _target) || Holder == _target);
 
         // It stands still in the replica's state, which may lack inputs that were not acknowledged.
         Assert.InRange(_client.Last.AppliedInput, _client.SafeMax, applied);
@@ -126,13 +127,13 @@ public sealed class TransferRulesTests
     [Fact]
     public void T4_nobody_hears_of_an_arrival_that_the_targets_backup_does_not_have()
     {
-        _held.Add((PeerFrameKind.ReplicaAnswer, null, _target));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _held.Add((ReplicaAnswer.Kind, null, _target));
+        RunUntilSent(TransferCommit.Kind, _source);
         var epoch = _client.Last.PlayerEpoch;
         _mesh.Run(60);
 
         Assert.Equal(_target, Holder);
-        Assert.Equal(0, Sent(PeerFrameKind.TransferAnswer, _target));
+        Assert.Equal(0, Sent(TransferAnswer.Kind, _target));
         Assert.Equal(epoch, _client.Last.PlayerEpoch);
 
         _held.Clear();
@@ -142,10 +143,10 @@ public sealed class TransferRulesTests
     [Fact]
     public void T4_an_arrival_that_a_promoted_replica_inherits_is_not_shown_or_answered_before_it_is_safe()
     {
-        _held.Add((PeerFrameKind.ReplicaAnswer, null, _target));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _held.Add((ReplicaAnswer.Kind, null, _target));
+        RunUntilSent(TransferCommit.Kind, _source);
         _mesh.Run(10);
-        _held.UnionWith(_mesh.Servers.Keys.Select(server => (PeerFrameKind.ReplicaAnswer, (string?)null, (string?)server)));
+        _held.UnionWith(_mesh.Servers.Keys.Select(server => (ReplicaAnswer.Kind, (string?)null, (string?)server)));
         _mesh.Database.Answers = false;
         _mesh.Kill(_target);
         _mesh.Run(90);
@@ -165,8 +166,8 @@ public sealed class TransferRulesTests
     [Fact]
     public void T5_a_player_that_was_sent_away_stands_still_until_the_target_says_what_became_of_it()
     {
-        _held.Add((PeerFrameKind.TransferCommit, _source, null));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _held.Add((TransferCommit.Kind, _source, null));
+        RunUntilSent(TransferCommit.Kind, _source);
         _mesh.Run(10);
         var applied = _client.Last.AppliedInput;
 
@@ -182,15 +183,15 @@ public sealed class TransferRulesTests
     public void T6_a_target_answers_once_the_row_has_the_next_epoch_and_a_commit_that_comes_again_moves_nobody()
     {
         _mesh.Database.Answers = false;
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        RunUntilSent(TransferCommit.Kind, _source);
         _mesh.Run(60);
         Assert.Equal(_target, Holder);
-        Assert.Equal(0, Sent(PeerFrameKind.TransferAnswer, _target));
+        Assert.Equal(0, Sent(TransferAnswer.Kind, _target));
 
         _mesh.Database.Answers = true;
-        RunUntilSent(PeerFrameKind.TransferClose, _source);
+        RunUntilSent(TransferClose.Kind, _source);
         _mesh.Run(5);
-        var (commit, epoch) = (_sent.First(sent => sent.Kind == PeerFrameKind.TransferCommit).Frame, _client.Last.PlayerEpoch);
+        var (commit, epoch) = (_sent.First(sent => sent.Kind == TransferCommit.Kind).Frame, _client.Last.PlayerEpoch);
         _mesh.Servers[_target].Simulation.PeerMessage(_source, _mesh.Servers[_source].Incarnation, commit);
         _mesh.Run(2);
 
@@ -203,14 +204,14 @@ public sealed class TransferRulesTests
     [Fact]
     public void A_player_whose_source_has_only_the_commit_left_may_catch_up_at_the_target()
     {
-        _held.Add((PeerFrameKind.TransferCommit, _source, null));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _held.Add((TransferCommit.Kind, _source, null));
+        RunUntilSent(TransferCommit.Kind, _source);
         var source = _mesh.Servers[_source].Simulation.World;
         source.Remove(source.Players[_client.Id]);
         _mesh.Run(90 * 4);
 
         _held.Clear();
-        RunUntilSent(PeerFrameKind.TransferAnswer, _target);
+        RunUntilSent(TransferAnswer.Kind, _target);
 
         Assert.InRange(_mesh.Servers[_target].Simulation.World.Players[_client.Id].Time.Microseconds, 4_000_000, int.MaxValue);
     }
@@ -219,8 +220,8 @@ public sealed class TransferRulesTests
     [Fact]
     public void J1_a_login_does_not_start_from_the_row_while_its_region_has_an_open_transfer_of_the_player()
     {
-        _held.Add((PeerFrameKind.TransferCommit, _source, null));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _held.Add((TransferCommit.Kind, _source, null));
+        RunUntilSent(TransferCommit.Kind, _source);
         var source = _mesh.Servers[_source].Simulation;
         var left = source.World.Players[_client.Id];
         source.World.Remove(left);
@@ -236,8 +237,8 @@ public sealed class TransferRulesTests
     [Fact]
     public void R1_a_checkpoint_holds_a_frozen_player_and_its_open_transfer()
     {
-        _held.Add((PeerFrameKind.TransferCommit, _source, null));
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _held.Add((TransferCommit.Kind, _source, null));
+        RunUntilSent(TransferCommit.Kind, _source);
         var frozen = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
 
         frozen.Region.Durability.RequestSave();
@@ -250,8 +251,8 @@ public sealed class TransferRulesTests
     [Fact]
     public void A_player_that_returns_after_a_new_login_inherits_nothing_from_its_frozen_copy()
     {
-        _held.Add((PeerFrameKind.TransferAnswer, _target, null));
-        RunUntilSent(PeerFrameKind.TransferAnswer, _target);
+        _held.Add((TransferAnswer.Kind, _target, null));
+        RunUntilSent(TransferAnswer.Kind, _target);
         var source = _mesh.Servers[_source].Simulation;
         var (frozen, away) = (source.World.Players[_client.Id], _mesh.Servers[_target].Simulation.World.Players[_client.Id]);
         Assert.True(frozen is { IsFrozen: true, SafeInput: > 1, Client: not null });
@@ -259,7 +260,7 @@ public sealed class TransferRulesTests
         // A login from the row starts a new session, whose inputs are numbered from 1.
         var commit = new byte[1024];
         var writer = new WireWriter(commit);
-        writer.Byte((byte)PeerFrameKind.TransferCommit);
+        writer.Byte(TransferCommit.Kind);
         new TransferId(away.Region.Id, away.Region.Epoch, 1000).Write(ref writer);
         writer.UInt64(frozen.Region.Id.Packed);
         writer.UInt32(0);
@@ -277,8 +278,8 @@ public sealed class TransferRulesTests
     [InlineData(true)]
     public void A_new_login_is_not_shown_the_frozen_copy_of_its_player(bool isStandby)
     {
-        _held.Add((PeerFrameKind.TransferAnswer, _target, null));
-        RunUntilSent(PeerFrameKind.TransferAnswer, _target);
+        _held.Add((TransferAnswer.Kind, _target, null));
+        RunUntilSent(TransferAnswer.Kind, _target);
         var source = _mesh.Servers[_source].Simulation;
         var frozen = source.World.Players[_client.Id];
         var ticket = new Ticket(frozen.Id, frozen.Session + 1, DateTimeOffset.MaxValue, Guid.Empty, default, isStandby, _source, frozen.Name);
@@ -296,12 +297,12 @@ public sealed class TransferRulesTests
     [Fact]
     public void A_new_login_is_not_shown_the_frozen_copy_that_a_promoted_replica_inherits()
     {
-        _held.UnionWith(_mesh.Servers.Keys.Select(server => (PeerFrameKind.TransferQuestion, (string?)server, (string?)null)));
-        _held.Add((PeerFrameKind.TransferCommit, _source, null));
+        _held.UnionWith(_mesh.Servers.Keys.Select(server => (TransferQuery.Kind, (string?)server, (string?)null)));
+        _held.Add((TransferCommit.Kind, _source, null));
         var leaving = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
         var heir = _mesh.Regions.Single(view => view.Region == leaving.Region.Id).Backup!;
         Assert.NotEqual(_target, heir);
-        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        RunUntilSent(TransferCommit.Kind, _source);
         var replica = _mesh.Servers[heir].Simulation;
         var ticket = new Ticket(leaving.Id, leaving.Session + 1, DateTimeOffset.MaxValue, Guid.Empty, default, Standby: true, heir, leaving.Name);
 
@@ -317,7 +318,7 @@ public sealed class TransferRulesTests
     public void C2_the_next_owner_of_the_source_knows_that_a_row_from_before_the_transfer_is_outdated()
     {
         var (source, epoch) = (_client.Last.Region, _client.Last.PlayerEpoch);
-        RunUntilSent(PeerFrameKind.TransferClose, _source);
+        RunUntilSent(TransferClose.Kind, _source);
 
         _mesh.Move(source);
         _mesh.Run(60);
@@ -334,9 +335,9 @@ public sealed class TransferRulesTests
         return TransferId.Read(ref reader);
     }
 
-    private int Sent(PeerFrameKind kind, string from) => _sent.Count(sent => sent.Kind == kind && sent.From == from);
+    private int Sent(byte kind, string from) => _sent.Count(sent => sent.Kind == kind && sent.From == from);
 
-    private void RunUntilSent(PeerFrameKind kind, string from)
+    private void RunUntilSent(byte kind, string from)
     {
         for (var ticks = 0; Sent(kind, from) == 0; ticks++)
         {

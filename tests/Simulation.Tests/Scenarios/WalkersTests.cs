@@ -52,7 +52,7 @@ public class WalkersTests
         mesh.KeepReplicas();
         mesh.Carries = (_, _, frame) =>
         {
-            copies += frame is [(byte)PeerFrameKind.Replica, 1, ..] ? 1 : 0;
+            copies += PeerFrames.Read<ReplicaLog>(frame, out _) is { BeginsCopy: true } ? 1 : 0;
             return mesh.Tick > 150;
         };
 
@@ -396,7 +396,7 @@ public class WalkersTests
         mesh.Database.Answers = false;
         mesh.Run(90 * 60);
         var (open, commits) = (OpenTransfers(), 0);
-        mesh.Carries = (_, _, frame) => (commits += (PeerFrameKind)frame[0] == PeerFrameKind.TransferCommit ? 1 : 0) >= 0;
+        mesh.Carries = (_, _, frame) => (commits += frame[0] == TransferCommit.Kind ? 1 : 0) >= 0;
         mesh.Run(90);
 
         Assert.True(open > 100 && commits < 2 * open, $"{open} open transfers caused {commits} commits in a second");

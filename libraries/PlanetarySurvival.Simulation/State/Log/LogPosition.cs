@@ -4,7 +4,7 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>An entry of a region's log. It also names the checkpoint that was taken at that entry.</summary>
-public readonly record struct LogPosition(RegionId Region, ulong Epoch, ulong Number)
+public readonly record struct LogPosition(RegionId Region, ulong Epoch, ulong Number) : IWritable
 {
     /// <summary>Bytes on the wire: region (8), epoch (8), number (8).</summary>
     public const int Size = 24;

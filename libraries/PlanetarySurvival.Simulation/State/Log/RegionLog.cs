@@ -14,20 +14,9 @@ namespace PlanetarySurvival.Simulation.State;
 /// tick. What happens meanwhile follows in its order, so that at the <see cref="LogEntryKind.Complete"/> entry the backup has the present state; until
 /// then it keeps the state that it had. The journal is begun in the same way, and again with each new file. Whoever needs no copy takes its entries like
 /// any others: they say what is so already.
-/// A replica frame:
-/// <code>
-/// offset  size  field
-///      0     1  Kind    1
-///      1     1  Reset   1: begin with nothing; everything follows, up to the entry Complete
-///      2     8  Region
-///     10     8  Epoch
-///     18     8  Number  of the last entry in this frame
-///     26     4  Count   entries that follow, each a LogEntryKind and its fields
-/// </code></remarks>
+/// </remarks>
 internal sealed class RegionLog
 {
-    public const int HeaderSize = 30;
-
     /// <summary>Bytes of entries that may wait for one flush; beyond it the backup is sent everything anew.</summary>
     private const int PendingBytesMax = 7 << 17;
 
@@ -107,10 +96,6 @@ internal sealed class RegionLog
         (!IsJournaled || (_journal == JournalState.Following && Journaled >= Number));
 
     private ulong ResetNumber { get; set; }
-
-    /// <summary>The region that a replica frame names; none if it is malformed.</summary>
-    public static RegionId RegionOf(ReadOnlySpan<byte> frame) =>
-        frame.Length >= HeaderSize && RegionId.TryUnpack(new WireReader(frame[2..]).UInt64(), out var region) ? region : default;
 
     /// <summary>Sends the log to another replica from now on, or to none. Unless that was the next replica, it gets a complete copy first.</summary>
     public void SendTo(Heir? replica)
@@ -370,12 +355,7 @@ internal sealed class RegionLog
     private static void TellNamed(OwnedRegion region, OutputBuffer output, ReplicaStream stream, bool isNamed)
     {
         stream.ToldNamed = isNamed;
-        var writer = new WireWriter(output.Reserve(HeaderSize));
-        writer.Byte((byte)PeerFrameKind.Heir);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
-        writer.Byte(isNamed ? (byte)1 : (byte)0);
-        output.CommitPeer(stream.Replica.Server, writer.Length, Deadline.None);
+        output.Send(stream.Replica.Server, new HeirNamed(region.Id, region.Epoch, isNamed), Deadline.None);
     }
 
     /// <summary>Logs everything but entities and terrain, and queues those.</summary>
@@ -447,15 +427,8 @@ internal sealed class RegionLog
 
     private void Write(OwnedRegion region, OutputBuffer output, ReplicaStream stream, int count, ReadOnlySpan<byte> entries)
     {
-        var writer = new WireWriter(output.Reserve(HeaderSize + entries.Length));
-        writer.Byte((byte)PeerFrameKind.Replica);
-        writer.Byte(stream is { BeginsCopy: true, NeedsCopy: false } ? (byte)1 : (byte)0);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
-        writer.UInt64(Number);
-        writer.UInt32((uint)count);
-        writer.Bytes(entries);
-        output.CommitPeer(stream.Replica.Server, writer.Length, region.Lease.Deadline);
+        var frame = new ReplicaLog(stream is { BeginsCopy: true, NeedsCopy: false }, region.Id, region.Epoch, Number, (uint)count);
+        output.Send(stream.Replica.Server, frame, region.Lease.Deadline, entries);
     }
 
     /// <summary>Into the journal, where it claims nothing: it may be written when permission is long over.</summary>

@@ -334,7 +334,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 
     private bool TryApplyPagedOut(ref WireReader reader)
     {
-        if (!ChunkGroup.TryRead(Region, ref reader, out var group))
+        var group = ChunkGroup.Read(ref reader);
+        if (reader.Failed || !group.IsIn(Region))
             return false;
 
         // A copy numbers unsaved chunks later than the owner does. Left unsaved, this chunk's row would be deleted after a promotion.

@@ -55,6 +55,8 @@ internal readonly record struct PlayerRecord(
 
     public byte TeleportCount { get; init; }
 
+    public WorldPosition Place => WorldPosition.From(Region.Origin, Body.Position);
+
     /// <summary>The same player in another region: where it stands stays.</summary>
     public PlayerRecord In(RegionId region) => region == Region ? this : this with
     {

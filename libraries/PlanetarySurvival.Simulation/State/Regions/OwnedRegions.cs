@@ -3,6 +3,9 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>A server's regions. A <c>foreach</c> over them notes each in the <see cref="TickTrail"/>, so no stage can forget to.</summary>
 internal sealed class OwnedRegions(TickTrail trail) : List<OwnedRegion>
 {
+    /// <summary>The map, a link or the journal has changed, so that any region may have work.</summary>
+    public void WakeAll() => ForEach(static region => region.IdleAtNumber = null);
+
     public new Visits GetEnumerator() => new(base.GetEnumerator(), trail);
 
     public struct Visits(Enumerator regions, TickTrail trail) : IDisposable

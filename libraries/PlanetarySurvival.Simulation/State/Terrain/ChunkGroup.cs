@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>Some of the chunks in an aligned cube of 4³ chunks (100 m). Such a cube never straddles a region boundary.</summary>
 /// <param name="Corner">The cube's lowest chunk.</param>
 /// <param name="Mask">Bit x + 4 y + 16 z is set for the member at that offset from the corner.</param>
-internal readonly record struct ChunkGroup(ChunkId Corner, ulong Mask)
+internal readonly record struct ChunkGroup(ChunkId Corner, ulong Mask) : IWritable
 {
     public const int Edge = 4;
 
@@ -24,13 +24,10 @@ internal readonly record struct ChunkGroup(ChunkId Corner, ulong Mask)
     /// <summary>The group with all 64 chunks of the cube around a chunk.</summary>
     public static ChunkGroup Around(ChunkId chunk) => Of(chunk) with { Mask = ulong.MaxValue };
 
-    /// <summary>False if the bytes are no group inside the region.</summary>
-    public static bool TryRead(RegionId region, ref WireReader reader, out ChunkGroup group)
-    {
-        var isChunk = ChunkId.TryUnpack(reader.UInt64(), out var corner);
-        group = new ChunkGroup(corner, reader.UInt64());
-        return !reader.Failed && isChunk && Of(corner).Corner == corner && corner.Region(region.Level) == region;
-    }
+    /// <summary>Reads a group, whose corner the caller checks with <see cref="IsIn"/>.</summary>
+    public static ChunkGroup Read(ref WireReader reader) => new(reader.Chunk(), reader.UInt64());
+
+    public bool IsIn(RegionId region) => Of(Corner).Corner == Corner && Corner.Region(region.Level) == region;
 
     public void Write(ref WireWriter writer)
     {

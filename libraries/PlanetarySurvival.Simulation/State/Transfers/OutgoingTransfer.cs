@@ -72,7 +72,7 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     public PlayerRecord? Committed { get; set; }
 
     /// <summary>The commit as it was first sent: repetitions say the same, whatever has become of the player here.</summary>
-    public byte[] Commit { get; set; } = [];
+    public ICommit? Commit { get; set; }
 }
 
 /// <summary>What became of a transfer into a region of ours.</summary>

@@ -4,7 +4,7 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>One transfer: the region that gives, its epoch, and a count within it (rule T1). Ordered by epoch and count within a region.</summary>
-public readonly record struct TransferId(RegionId Source, ulong Epoch, uint Count)
+public readonly record struct TransferId(RegionId Source, ulong Epoch, uint Count) : IWritable
 {
     /// <summary>Bytes on the wire.</summary>
     public const int Size = 20;

@@ -58,7 +58,7 @@ internal abstract record TransferPayload
         TransferPayload payload = structure != default ? new Parcel(structure, fill.Place)
             : fill.Size > 0 ? fill
             : !fill.Player.IsNone ? new Items(fill.Player, fill.Sequence, (uint)fill.Place.X) { Completes = Unpack(fill.Place.Y) }
-            : !entity.HasBody ? new Message()
+            : !entity.HasBody ? new Message(fill.Place)
             : entity.Motion != EntityMotion.None && fill.Place != default ? new Relocation(fill.Place)
             : new Entity();
         if (!entity.IsDrop && payload is not (Entity or Message or Relocation))

@@ -30,7 +30,7 @@ internal readonly record struct Traveller(ulong Id, ulong Epoch)
 }
 
 /// <summary>What the log says of a transfer out of a region.</summary>
-internal readonly record struct TransferIntent(Traveller Traveller, RegionId Target)
+internal readonly record struct TransferIntent(Traveller Traveller, RegionId Target) : IWritable
 {
     public void Write(ref WireWriter writer)
     {
@@ -50,7 +50,7 @@ internal readonly record struct TransferIntent(Traveller Traveller, RegionId Tar
 /// <summary>What the log says of a transfer into a region.</summary>
 /// <param name="Arrived">False: refused for ever.</param>
 /// <param name="Traveller">Who or what.</param>
-internal readonly record struct TransferDecision(bool Arrived, Traveller Traveller)
+internal readonly record struct TransferDecision(bool Arrived, Traveller Traveller) : IWritable
 {
     public void Write(ref WireWriter writer)
     {
