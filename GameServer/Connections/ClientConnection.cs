@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

@@ -6,7 +6,9 @@ using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

@@ -1,7 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

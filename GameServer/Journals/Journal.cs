@@ -3,8 +3,8 @@ using Microsoft.Win32.SafeHandles;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.Recovery;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 
 namespace PlanetarySurvival.GameServer.Journals;
 

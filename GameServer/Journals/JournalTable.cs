@@ -1,6 +1,8 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Journals;

@@ -1,7 +1,7 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Journals;

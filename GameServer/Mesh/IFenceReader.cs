@@ -1,4 +1,4 @@
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 

@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 

@@ -1,5 +1,6 @@
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Mesh;

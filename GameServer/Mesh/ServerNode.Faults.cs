@@ -69,7 +69,7 @@ internal partial class ServerNode
 
     private void NoteFault(bool hangs)
     {
-        var place = simulation.World.Trail.Place;
+        var place = simulation.Context.Trail.Place;
         _fault = new Wire.TickFault { Region = place.Region, Player = place.Player, Place = simulation.Describe(place), Hangs = hangs };
         _isFaultReported = false;
         var region = RegionId.TryUnpack(place.Region, out var id) ? id.ToString() : "none";

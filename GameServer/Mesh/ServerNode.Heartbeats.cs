@@ -1,6 +1,10 @@
 using Google.Protobuf;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Transfers;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -113,7 +117,7 @@ internal partial class ServerNode
         {
             status.IsolatedLogins.Select(one => new Wire.IsolatedLogin { Player = one.Player.Value, Region = one.Cell.Packed }),
         },
-        Handlers = { _areHandlersKnown ? [] : simulation.World.BuiltGame?.Handlers.Select(handler => handler.Name) ?? [] },
+        Handlers = { _areHandlersKnown ? [] : simulation.Context.BuiltGame?.Handlers.Select(handler => handler.Name) ?? [] },
         LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
         Database = (Wire.DatabaseContact)status.Database,
         Unreachable = { status.Unreachable },
@@ -192,7 +196,7 @@ internal partial class ServerNode
 
     private static Wire.GameSupport SupportOf(Simulation.Simulation simulation, ComponentSet givenUp) => new()
     {
-        Components = ByteString.CopyFrom(MeshBuilds.Of(simulation.World.BuiltGame).Components.ToBytes()),
+        Components = ByteString.CopyFrom(MeshBuilds.Of(simulation.Context.BuiltGame).Components.ToBytes()),
         GivenUp = ByteString.CopyFrom(givenUp.ToBytes()),
     };
 

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Regions;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;
@@ -30,7 +31,7 @@ internal partial class ServerNode
     public bool Ticked(long now, long processorTime)
     {
         Volatile.Write(ref _tickedAt, now);
-        _lostTime.Add(simulation.World.Now, now, processorTime, simulation.World.Trail.TakeCost());
+        _lostTime.Add(simulation.Context.Now, now, processorTime, simulation.Context.Trail.TakeCost());
         return simulation.ExpectsRegion || !releases.IsEmpty;
     }
 

@@ -1,5 +1,4 @@
-using PlanetarySurvival.Simulation.State;
-
+using PlanetarySurvival.Simulation.Core;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Transfers;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;
@@ -29,10 +30,10 @@ internal partial class ServerNode(
     private readonly ILogger _logger = loggers.CreateLogger<MeshLink>();
     private readonly Wire.RegisterRequest _self = new()
     {
-        Server = simulation.World.Server,
-        Incarnation = ByteString.CopyFrom(simulation.World.Incarnation.ToByteArray()),
+        Server = simulation.Context.Server,
+        Incarnation = ByteString.CopyFrom(simulation.Context.Incarnation.ToByteArray()),
         Addresses = addresses,
-        PlayersMax = (uint)simulation.World.Options.PlayersPerServerMax,
+        PlayersMax = (uint)simulation.Context.Options.PlayersPerServerMax,
         RegionsMax = (uint)options.RegionsPerServerMax,
     };
 
@@ -132,12 +133,12 @@ internal partial class ServerNode(
         if (reply is { Ok: true })
         {
             _membership = Membership.Registered;
-            LogRegistered(_logger, _self.Server, simulation.World.Incarnation, Build, options.Coordinators[call.Coordinator]);
+            LogRegistered(_logger, _self.Server, simulation.Context.Incarnation, Build, options.Coordinators[call.Coordinator]);
         }
         else if (reply is { Retired: true })
         {
             _membership = Membership.Retired;
-            LogRetired(_logger, simulation.World.Incarnation, _self.Server);
+            LogRetired(_logger, simulation.Context.Incarnation, _self.Server);
             Stop(_now);
         }
         else

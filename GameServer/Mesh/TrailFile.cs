@@ -3,7 +3,7 @@ using System.IO.MemoryMappedFiles;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 
@@ -20,7 +20,7 @@ internal sealed unsafe partial class TrailFile : IDisposable
     private const int Start = 37;
     private const int TicksAfterFailover = 60 * ProtocolLimits.TickRate;
 
-    private readonly ServerWorld _world;
+    private readonly Simulation.Simulation _world;
     private readonly string? _ownPath;
 
     // Never unmapped while the process runs: a tick that was given up as hung may still write.
@@ -31,7 +31,7 @@ internal sealed unsafe partial class TrailFile : IDisposable
 
     public TrailFile(ServerIdentity identity, IOptions<MeshOptions> mesh, Simulation.Simulation simulation, ILogger<TrailFile> logger)
     {
-        _world = simulation.World;
+        _world = simulation;
         _ownPath = mesh.Value.TrailFolder is { Length: > 0 } folder ? Path.Combine(folder, $"planetary-{identity.Incarnation}") : null;
         if ((_ownPath ?? mesh.Value.IncarnationFile) is not { Length: > 0 } path)
             return;
@@ -42,7 +42,7 @@ internal sealed unsafe partial class TrailFile : IDisposable
             file.Write(System.Text.Encoding.ASCII.GetBytes(identity.Incarnation.ToString().PadRight(Start + Digits)));
             using var map = MemoryMappedFile.CreateFromFile(file, null, 0, MemoryMappedFileAccess.ReadWrite, default, leaveOpen: true);
             _view = map.CreateViewAccessor();
-            _world.Trail.Moved = _ownPath is null ? null : Mirror;
+            _world.Context.Trail.Moved = _ownPath is null ? null : Mirror;
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
@@ -73,11 +73,11 @@ internal sealed unsafe partial class TrailFile : IDisposable
         if (map != _map && map.Regions.Any(FailsOverToUs))
         {
             _ticksLeft = TicksAfterFailover;
-            _world.Trail.Moved = Mirror;
+            _world.Context.Trail.Moved = Mirror;
         }
         else if (_ticksLeft > 0 && --_ticksLeft == 0)
         {
-            _world.Trail.Moved = null;
+            _world.Context.Trail.Moved = null;
             Text.Fill((byte)' ');
             _mirrored = null;
         }
@@ -91,13 +91,13 @@ internal sealed unsafe partial class TrailFile : IDisposable
             File.Delete(_ownPath);
     }
 
-    private bool FailsOverToUs(RegionView now) => now.OwnerIncarnation == _world.Incarnation &&
+    private bool FailsOverToUs(RegionView now) => now.OwnerIncarnation == _world.Context.Incarnation &&
         _map.Region(now.Region) is { Moving: false } before && before.OwnerIncarnation != now.OwnerIncarnation;
 
     // Every stage visits every region, so most moves change nothing else.
     private void Mirror()
     {
-        var place = _world.Trail.Place;
+        var place = _world.Context.Trail.Place;
         if (_mirrored != place with { Region = 0 })
         {
             _mirrored = place with { Region = 0 };

@@ -7,7 +7,8 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 

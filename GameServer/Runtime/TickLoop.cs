@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 

@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.GameServer.Storage;
 

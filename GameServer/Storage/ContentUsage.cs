@@ -3,8 +3,9 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Content;
 

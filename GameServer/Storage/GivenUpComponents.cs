@@ -1,6 +1,6 @@
 using Npgsql;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.GameServer.Storage;
 

@@ -1,5 +1,5 @@
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.GameServer.Storage;
 

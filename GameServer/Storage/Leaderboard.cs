@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Cache;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 

@@ -2,7 +2,16 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Gameplay;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;

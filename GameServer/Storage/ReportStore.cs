@@ -5,7 +5,8 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;

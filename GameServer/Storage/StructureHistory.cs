@@ -3,7 +3,7 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;

@@ -1,6 +1,6 @@
 using Npgsql;
 using NpgsqlTypes;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;

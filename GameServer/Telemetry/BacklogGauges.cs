@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Status;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

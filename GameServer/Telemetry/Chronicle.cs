@@ -1,5 +1,13 @@
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Rules;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

@@ -5,7 +5,9 @@ using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Status;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
@@ -18,7 +20,7 @@ internal sealed class ServerGauges
         Journal journal, LoadGovernor governor, LoginQueue logins)
     {
         var meter = meters.Create(ServerMetrics.MeterName);
-        BacklogGauges.Create(meter, simulation.Backlog, simulation.World.BuiltGame);
+        BacklogGauges.Create(meter, simulation.Backlog, simulation.Context.BuiltGame);
         meter.CreateObservableGauge(
             "server_fps_avg", () => ticks.TicksPerSecond(MonotonicClock.NowMicroseconds), description: "Ticks per second, averaged over five seconds.");
         meter.CreateObservableGauge(
@@ -47,7 +49,7 @@ internal sealed class ServerGauges
             "player_refusals_total", () => Refused(simulation.Status.Refusals),
             description: "Client packets, inputs and poses rejected by validation, by reason.");
         meter.CreateObservableCounter(
-            "peer_frames_unreadable_total", () => simulation.World.Frames.Unreadable,
+            "peer_frames_unreadable_total", () => simulation.Context.Frames.Unreadable,
             description: "Frames from other game servers that were dropped, because their kind is unknown or their fields are malformed.");
         meter.CreateObservableCounter(
             "player_ticks_without_input_total", () => (long)simulation.Status.TicksWithoutInput,

@@ -1,6 +1,6 @@
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
 

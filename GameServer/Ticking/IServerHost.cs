@@ -1,4 +1,9 @@
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Streaming;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 

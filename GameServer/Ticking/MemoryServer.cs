@@ -2,7 +2,18 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 
@@ -21,7 +32,7 @@ internal abstract class MemoryServer : IServerHost, IStorage
     protected MemoryServer(Simulation.Simulation simulation)
     {
         Simulation = simulation;
-        Name = simulation.World.Server;
+        Name = simulation.Context.Server;
         Loop = new ServerLoop(simulation, this, new LoadGovernor(), new LoginQueue(TimeProvider.System));
     }
 
@@ -31,7 +42,7 @@ internal abstract class MemoryServer : IServerHost, IStorage
 
     public string Name { get; }
 
-    public Guid Incarnation => Simulation.World.Incarnation;
+    public Guid Incarnation => Simulation.Context.Incarnation;
 
     /// <summary>The input of every tick, apart from its times.</summary>
     public TickInput Input { get; set; }
@@ -70,7 +81,7 @@ internal abstract class MemoryServer : IServerHost, IStorage
         if (!RenewsLeases)
             return;
 
-        foreach (var region in Simulation.World.Regions)
+        foreach (var region in Simulation.Regions)
             Simulation.LeaseAnswered(new LeaseGrant(region.Id, region.Epoch, LeaseAnswer.Granted, _now, LeaseMicroseconds));
     }
 
@@ -110,7 +121,7 @@ internal abstract class MemoryServer : IServerHost, IStorage
 
     public virtual void Generate(GenerateChunk request) => Answer(() =>
     {
-        request.Blank.Generate(Simulation.World.Planet);
+        request.Blank.Generate(Simulation.Context.Planet);
         Simulation.ChunkGenerated(request.Blank);
     });
 

@@ -3,10 +3,16 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Status;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Content;
@@ -87,7 +93,7 @@ internal sealed class Rehearsal
     // With enough structures for the code that takes over many at once.
     private void BuildTown()
     {
-        var region = _servers[0].Simulation.World.Regions[0];
+        var region = _servers[0].Simulation.Regions[0];
         var kinds = GameContent.Standard.Structures;
         var (east, north) = (Math.Sign(region.Id.Centre.X), Math.Sign(region.Id.Centre.Z));
         for (var i = 0; i <= KnownStructures.ChangesMax; i++)
@@ -130,7 +136,7 @@ internal sealed class Rehearsal
             server.LeaseAnswered(new LeaseGrant(region, epoch, LeaseAnswer.Reserved, now));
 
         Span<byte> packet = stackalloc byte[Math.Max(InputPacket.SizeMax, GroundHeld.SizeMax)];
-        foreach (var player in server.World.Players.Values)
+        foreach (var player in server.Players.All)
         {
             var walker = (int)player.Id.Value;
             var sequence = player.Inputs.Applied + 1;
@@ -140,7 +146,7 @@ internal sealed class Rehearsal
             ReadOnlySpan<PlayerInput> inputs = sequence % 100 == 10 ? [input, input] : [input];
             var length = new InputPacket(new SnapshotsSeen(tick - 1, 0), QuantisedPose.Standing, sequence, inputs).Write(packet);
             server.ClientMessage(walker, packet[..length]);
-            if (player.Client is { ToldGround: false })
+            if (player.Client is { Terrain.IsKnown: false })
                 server.ClientMessage(walker, packet[..GroundHeld.Write(packet, [])]);
         }
 

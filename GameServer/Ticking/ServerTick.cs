@@ -7,7 +7,14 @@ using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.GameServer.Terrain;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 

@@ -3,7 +3,7 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Terrain;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 
@@ -36,7 +36,7 @@ internal static class SimulationSetup
                 Stopwatch = () => MonotonicClock.NowMicroseconds,
                 SnapshotWorkers = services.GetRequiredService<SnapshotThreads>(),
             };
-            simulation.World.Trail.Stopwatch = simulation.Stopwatch;
+            simulation.Context.Trail.Stopwatch = simulation.Stopwatch;
             if (simulation.HandlerTimes is { } times)
                 services.GetRequiredService<ServerMetrics>().Handlers = (game!.Handlers, times);
             return simulation;
@@ -59,7 +59,7 @@ internal static class SimulationSetup
                 services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
                 services.GetRequiredService<ILogger<TickLoop>>())
-            { Trail = simulation.World.Trail, HasClients = () => simulation.HasClients };
+            { Trail = simulation.Context.Trail, HasClients = () => simulation.HasClients };
         });
         builder.Services.AddHostedService(services => services.GetRequiredService<TickLoop>());
         builder.Services.AddHostedService<TickWatch>();

@@ -3,7 +3,7 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 

@@ -1,8 +1,8 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Messages;

@@ -3,7 +3,7 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Players;

@@ -1,27 +1,27 @@
 using PlanetarySurvival.Contracts.Cache;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Actions;
-using PlanetarySurvival.Simulation.Bodies;
-using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Directing;
-using PlanetarySurvival.Simulation.Edits;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Gameplay;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.Sessions;
 using PlanetarySurvival.Simulation.Snapshots;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation;
@@ -35,144 +35,142 @@ public sealed class Simulation
     /// <summary>For this long after a player has come, ticks begin by looking whether its arrival is durable.</summary>
     private const uint ArrivalTicks = 9;
 
-    private readonly ServerWorld _world;
-    private readonly ChatStage _chat;
     private readonly ClientSessions _sessions;
-    private readonly TransferProtocol _transfers;
-    private readonly BackupProtocol _backups;
     private readonly GhostExchange _ghosts;
     private readonly EntityLists _entityLists;
     private readonly EntityCopies _entities;
-    private readonly KnownStructures _structures;
     private readonly SceneCollector _scene;
-    private readonly SnapshotStage _snapshots;
-    private readonly SaveSchedule _saves;
-    private readonly CheckpointRequests _checkpointRequests;
-    private readonly DatabaseWatch _database;
-    private readonly RegionHandOver _handOver;
-    private readonly HandOvers _handOvers;
-    private readonly MigrationSource _migrationSource;
-    private readonly MigrationTarget _migrationTarget;
-    private readonly Access _access;
-    private readonly StrayStructures _strays;
-    private readonly Teleports _teleports;
-    private readonly TransferLinks _transferLinks;
-    private readonly DropPiles _piles;
-    private readonly BaseStage _bases;
-    private readonly BodyStage _bodies;
-    private readonly GameStage _game;
-    private readonly RegionLoading _loading;
-    private readonly RegionAssignment _assignment;
     private readonly GroundCopies _copies;
     private readonly GroundFeeds _feeds;
-    private readonly TerrainPaging _paging;
-    private readonly GroundStage _ground;
-    private readonly InputStage _inputs;
+    private readonly TerrainStage _generation;
+    private readonly SnapshotStage _snapshots;
+    private readonly BackupProtocol _backups;
+    private readonly SaveSchedule _saves;
+    private readonly DatabaseWatch _database;
+    private readonly HandOvers _handOvers;
+    private readonly MigrationTarget _migrationTarget;
+    private readonly RegionLoading _loading;
+    private readonly RegionAssignment _assignment;
     private readonly IdleSeats _idleSeats;
-    private readonly Errands _errands;
-    private readonly TerrainStage _terrain;
-    private readonly DirectivePoll _directives;
-    private readonly ParcelPoll _parcels;
     private readonly StatusBoard _board;
-    private readonly IsolationStage _isolation;
-    private readonly IdleRegions _idleRegions;
+    private readonly ChatStage _chat;
+    private readonly GameStage _game;
+    private readonly ParcelPoll _parcels;
+    private readonly InputStage _inputs;
+    private readonly BodyStage _bodies;
+    private readonly DirectivePoll _directives;
     private readonly Action[] _stages;
     private long _physicsBegan;
     private volatile StopPhase _stopPhase;
 
     /// <summary>A server that knows nothing of the mesh yet.</summary>
-    public Simulation(string server, Guid incarnation, Planet planet, SimulationOptions options, TerrainOptions terrain, GameDefinition? game = null)
+    public Simulation(
+        string server, Guid incarnation, Planet planet, SimulationOptions options, TerrainOptions terrainOptions, GameDefinition? game = null)
     {
-        _world = new ServerWorld(
-            server, incarnation, new VoxelField(planet, terrain.ChunksMax) { TakesAllDeltas = true }, options,
-            Output)
-        { BuiltGame = game };
-        _chat = new ChatStage(_world);
-        _sessions = new ClientSessions(_world, _chat);
-        _backups = new BackupProtocol(_world);
-        _ghosts = new GhostExchange(_world);
-        _world.Left += _ghosts.Keep;
-        var vicinity = new Vicinity(_world, _ghosts);
-        _idleRegions = new IdleRegions(_world, vicinity);
-        _entityLists = new EntityLists(_world);
-        _entities = new EntityCopies(_world, vicinity);
-        _scene = new SceneCollector(_world, _ghosts, _entities, vicinity);
-        _snapshots = new SnapshotStage(_world, _scene);
-        _saves = new SaveSchedule(_world);
-        _checkpointRequests = new CheckpointRequests(_world, _saves);
-        _database = new DatabaseWatch(_world, _saves);
-        _handOver = new RegionHandOver(_world, _saves);
-        _handOvers = new HandOvers(_world);
-        _migrationSource = new MigrationSource(_world, _backups, _handOvers);
-        _migrationTarget = new MigrationTarget(_world, _backups, _sessions, _handOvers);
-        _bodies = new BodyStage(_world);
-        _copies = new GroundCopies(_world);
-        _feeds = new GroundFeeds(_world);
-        _paging = new TerrainPaging(_world, _copies, _feeds, _ghosts, terrain);
-        _loading = new RegionLoading(_world, _paging);
-        var promotion = new RegionPromotion(_world, _loading, _sessions, _handOvers);
-        _isolation = new IsolationStage(_world, _sessions, promotion);
-        _assignment = new RegionAssignment(_world, _backups, _loading, promotion, _isolation);
-        _ground = new GroundStage(_world, _copies, _feeds);
-        _structures = new KnownStructures(_world, _entities);
-        var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
-        _access = new Access(_world);
-        var networks = new MachineNetworks(_world, _structures, _access);
-        var links = new BorderLinks(_world, _structures, networks);
-        _bases = new BaseStage(_world, networks, links, _ghosts, vicinity);
-        _strays = new StrayStructures(_world, networks);
-        _piles = new DropPiles(_world);
-        var surroundings = new Surroundings(_world, _ghosts, _entities, new LagCompensation(_world, _scene.Scene));
-        var openGround = new OpenGround(_world);
-        var contents = new StructureContents(_world, networks, links);
-        var construction = new Construction(_world, _structures, networks, _access);
-        var places = new PlaceEffects(_world, edits, openGround);
-        var messages = new Messages(
-            _world, new MessageRoutes(_world, surroundings), places, new StructureEffects(_world, contents, construction));
-        _parcels = new ParcelPoll(_world);
-        Backlog = new Backlog(_world);
-        var subscriptions = new Subscriptions(_world);
-        _game = new GameStage(_world, surroundings, messages, _access, contents, _structures, subscriptions, _chat.Filters);
-        _errands = new Errands(_world, edits, _game);
-        var structureActions = new StructureActions(_world, contents, _access, _game);
-        var trades = new Trades(_world, _ghosts, _errands, _chat.Filters);
-        var actions = new ActionStage(_world, edits, _errands, _entities, trades, structureActions, construction, _piles, _game);
-        _inputs = new InputStage(_world, actions, _game);
-        _idleSeats = new IdleSeats(_world, _sessions);
-        var entrances = new Entrances(_world, _structures, _access, openGround);
-        var relay = new TransferRelay(_world);
-        _teleports = new Teleports(_world, openGround, _game, _chat);
-        _transferLinks = new TransferLinks(_world, relay);
-        _transfers = new TransferProtocol(_world, _errands, links, messages, places, _teleports, relay, _chat, _saves.Join);
-        _terrain = new TerrainStage(_world, terrain);
-        var deadlines = new DeadlineWatch(_world);
-        _directives = new DirectivePoll(
-            _world, _sessions, _access, _chat, _teleports, networks, contents, _game, messages, deadlines, subscriptions);
-        _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks, deadlines);
+        var context = Context = new TickContext(server, incarnation, planet, options) { BuiltGame = game };
+        var regions = Regions = new OwnedRegions(context);
+        var terrain = Terrain = new GroundLedger(new VoxelField(planet, terrainOptions.ChunksMax) { TakesAllDeltas = true });
+        var players = Players = new PlayerRoster(context);
+        var solids = Solids = new SolidStructures();
+        var openGround = new OpenGround(context, regions, terrain, solids);
+        _sessions = new ClientSessions(context, regions, players, isTransferring: static (region, player) => region.Transfers.IsLeaving(player));
+        _idleSeats = new IdleSeats(context, players, _sessions);
+
+        // Visibility, Streaming and Snapshots
+        _ghosts = new GhostExchange(context, regions, players);
+        var vicinity = new Vicinity(players, _ghosts);
+        _entityLists = new EntityLists(context, regions);
+        _entities = new EntityCopies(context, regions, vicinity);
+        var structures = new KnownStructures(context, regions, solids, _entities);
+        _scene = new SceneCollector(context, regions, players, _ghosts, _entities, vicinity);
+        _copies = new GroundCopies(context, regions, terrain);
+        _feeds = new GroundFeeds(context, regions, terrain);
+        Paging = new TerrainPaging(context, regions, terrain, players, _copies, _feeds, _ghosts, terrainOptions);
+        var updates = new GroundStage(context, regions, terrain, players, _copies, _feeds);
+        _generation = new TerrainStage(context, regions, terrain, terrainOptions);
+        _snapshots = new SnapshotStage(context, regions, players, _scene);
+        players.Left += _ghosts.Keep;
+        players.ClientMoved += GroundStage.OnMoved;
+        _sessions.On(MessageKind.GroundHeld, GroundStage.OnHeld);
+        _sessions.NamedGame += _snapshots.BeginComponents;
+
+        // Replication and Ownership
+        _backups = new BackupProtocol(context, regions, terrain);
+        _saves = new SaveSchedule(context, regions, terrain, players);
+        var checkpointRequests = new CheckpointRequests(context, regions, _saves);
+        _database = new DatabaseWatch(context, regions, _saves);
+        var handOver = new RegionHandOver(context, regions, _saves, _database);
+        _handOvers = new HandOvers(context);
+        var migrationSource = new MigrationSource(context, regions, _backups, _handOvers, handOver);
+        _migrationTarget = new MigrationTarget(context, regions, _backups, _sessions, _handOvers);
+        _loading = new RegionLoading(context, regions, terrain, Paging, _database);
+        var promotion = new RegionPromotion(context, players, _loading, _sessions, _handOvers);
+        var isolation = new IsolationStage(context, regions, players, _sessions, promotion);
+        _assignment = new RegionAssignment(context, regions, terrain, players, _backups, _loading, promotion, isolation);
+        var idleRegions = new IdleRegions(context, regions, vicinity);
+        var deadlines = new DeadlineWatch(context);
+
+        // Chat and Building
+        _chat = new ChatStage(context, players, _sessions);
+        var edits = new GroundEdits(regions, terrain, players, updates, _ghosts, structures);
+        var access = new Access(context);
+        var networks = new MachineNetworks(context, regions, structures, access, _entityLists);
+        var links = new BorderLinks(context, structures, networks);
+        var contents = new StructureContents(context, regions, networks, links);
+        var construction = new Construction(context, regions, terrain, players, structures, networks, access);
+
+        // Rules and Gameplay
+        var surroundings = new Surroundings(context, regions, players, _ghosts, _entities, new LagCompensation(context, _scene.Scene));
+        var routes = new MessageRoutes(context, regions, surroundings);
+        var places = new PlaceEffects(context, regions, edits, openGround);
+        Messages = new Messages(context, regions, players, routes, places, new StructureEffects(context, solids, contents, construction));
+        _parcels = new ParcelPoll(context, regions, players);
+        var subscriptions = new Subscriptions(context, regions, players);
+        _game = new GameStage(context, regions, terrain, solids, players, surroundings, Messages, access, contents, structures, subscriptions, _chat.Filters, isolation.HandlersOff);
+        Errands = new Errands(context, regions, players, edits, _game);
+        var uses = new StructureActions(context, solids, contents, access, _game);
+        var trades = new Trades(context, solids, players, _ghosts, Errands, _chat.Filters);
+        var piles = new DropPiles(context, regions, solids);
+        var actions = new ActionStage(context, regions, terrain, solids, edits, Errands, _entities, trades, uses, construction, piles, _game);
+        _inputs = new InputStage(context, terrain, solids, players, actions, _game);
+        _bodies = new BodyStage(context, regions, terrain, solids, players);
+
+        // Transfers, which carry the cargo of the folders above
+        var relay = new TransferRelay(context);
+        var transferLinks = new TransferLinks(context, regions, relay);
+        var teleports = new Teleports(context, players, openGround, new TeleportRules(context, _game, _chat));
+        Transfers = new TransferProtocol(context, regions, players, [Errands, links, Messages], teleports, relay, _saves.Join);
+        Transfers.Source.TargetWasFull += _chat.TellFull;
+
+        _directives = new DirectivePoll(context, regions, players, _sessions, access, _chat.Filters, teleports, networks, contents, _game, Messages, deadlines, subscriptions);
+        _board = new StatusBoard(context, regions, terrain, players, _sessions, _backups, handOver, _handOvers, _migrationTarget, relay, transferLinks, deadlines, _database, _loading);
+        Backlog = new Backlog(context, regions);
         IFrameReceiver[] receivers =
         [
-            _sessions, _transfers, _transferLinks, _ghosts, _entityLists, _entities, _copies, _feeds, _backups, _checkpointRequests,
-            _migrationSource, _migrationTarget, _chat, _errands, _teleports,
+            _sessions, Transfers, transferLinks, teleports, _ghosts, _entityLists, _entities, _copies, _feeds, _backups,
+            checkpointRequests, migrationSource, _migrationTarget, _chat, Errands,
         ];
         foreach (var receiver in receivers)
-            receiver.Register(_world.Frames);
+            receiver.Register(context.Frames);
+
         _stages =
         [
-            _idleRegions.SelectDue, _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step,
-            new Absences(_world, _game).Step, _idleSeats.Step, entrances.Step, _teleports.Step,
-            ApplyInputs, _bases.Step, _strays.Step, _piles.Step, MoveBodies, _game.Step, _errands.Step, _transfers.Step,
-            _handOver.Step, _saves.Step, _checkpointRequests.Step, _database.Step, _directives.Step, _parcels.Step, Backlog.Step,
+            idleRegions.SelectDue, isolation.Step, _loading.Step, structures.Step, BeginRegions, Paging.Step, access.Step,
+            new Absences(context, players, _game).Step, _idleSeats.Step,
+            new Entrances(context, terrain, solids, players, structures, access, openGround).Step, teleports.Step, ApplyInputs,
+            new BaseStage(context, players, networks, links, _ghosts, vicinity).Step,
+            new StrayStructures(context, regions, networks).Step, piles.Step, MoveBodies, _game.Step, Errands.Step, Transfers.Step,
+            handOver.Step, _saves.Step, checkpointRequests.Step, _database.Step, _directives.Step, _parcels.Step, Backlog.Step,
 
             // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
-            _backups.Flush, NoteSafeStates, _transfers.SendDurableCloses, _ghosts.Step, _entityLists.Step,
-            _entities.Step, _feeds.Step, _sessions.Step,
-            SendSnapshots, _ground.Step, _terrain.Step, _migrationTarget.Step, _migrationSource.Step,
-            _idleRegions.FindIdle, FollowMap, _board.Step,
+            _backups.Flush, NoteSafeStates, Transfers.Source.SendDurableCloses, _ghosts.Step, _entityLists.Step, _entities.Step,
+            _feeds.Step, _sessions.Step, _chat.Step, SendSnapshots, updates.Step, _generation.Step, _migrationTarget.Step,
+            migrationSource.Step, idleRegions.FindIdle, FollowMap, _board.Step,
         ];
     }
 
     /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
-    public OutputBuffer Output { get; } = new();
+    public OutputBuffer Output => Context.Output;
 
     /// <summary>Reads a clock in microseconds, for metrics alone: no decision depends on it.</summary>
     public Func<long>? Stopwatch { get; init; }
@@ -191,7 +189,7 @@ public sealed class Simulation
     }
 
     /// <summary>The players in this server's regions. For the thread that steps.</summary>
-    public int PlayerCount => _world.Players.Count;
+    public int PlayerCount => Players.Count;
 
     /// <summary>Whether any client is connected, standby connections included. For the thread that steps.</summary>
     public bool HasClients => _sessions.HasClients;
@@ -208,14 +206,14 @@ public sealed class Simulation
     /// <summary>One tick: 1/90 s.</summary>
     internal void Step(in TickInput input)
     {
-        _world.BeginTick(input, _stopPhase);
+        Context.BeginTick(input, _stopPhase);
         for (byte stage = 1; stage <= _stages.Length; stage++)
         {
-            _world.Trail.BeginStage(stage);
+            Context.Trail.BeginStage(stage);
             _stages[stage - 1]();
         }
 
-        _world.Trail.BeginStage(0);
+        Context.Trail.BeginStage(0);
     }
 
     /// <summary>
@@ -225,17 +223,17 @@ public sealed class Simulation
     /// <param name="nowMicroseconds">The lease clock.</param>
     public void React(long nowMicroseconds)
     {
-        _world.Now = nowMicroseconds;
+        Context.AdvanceClock(nowMicroseconds);
         if (_handOvers.ConcernUs)
             _loading.Step(GroundArrival.BytesBetweenTicks);
-        foreach (var region in _world.Regions)
+        foreach (var region in Regions)
             region.BeginTick(nowMicroseconds);
 
         _backups.FlushAwaited();
     }
 
     /// <summary>Whether a peer's frame should be followed by <see cref="React"/> at once. Any thread may ask.</summary>
-    public bool IsUrgent(ReadOnlySpan<byte> frame) => _world.Frames.IsUrgent(frame);
+    public bool IsUrgent(ReadOnlySpan<byte> frame) => Context.Frames.IsUrgent(frame);
 
     /// <summary>A client connected and its ticket was good.</summary>
     public void ClientConnected(int connection, in Ticket ticket, ConnectReason reason) => _sessions.Connected(connection, ticket, reason);
@@ -252,8 +250,8 @@ public sealed class Simulation
     /// <summary>A link to a peer is up; frames of a former link do not arrive any more.</summary>
     public void PeerUp(string peer, Guid peerIncarnation)
     {
-        _world.Peers[peer] = peerIncarnation;
-        _world.Regions.WakeAll();
+        Context.Peers[peer] = peerIncarnation;
+        Regions.WakeAll();
         _backups.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
@@ -266,31 +264,31 @@ public sealed class Simulation
     /// <summary>A link broke.</summary>
     public void PeerDown(string peer, Guid peerIncarnation)
     {
-        if (_world.Peers.GetValueOrDefault(peer) == peerIncarnation)
-            _world.Peers.Remove(peer);
+        if (Context.Peers.GetValueOrDefault(peer) == peerIncarnation)
+            Context.Peers.Remove(peer);
     }
 
     /// <summary>A peer's simulation sent something.</summary>
     public void PeerMessage(string peer, Guid peerIncarnation, ReadOnlySpan<byte> frame)
     {
-        if (!_world.Peers.TryGetValue(peer, out var linked) || linked != peerIncarnation)
+        if (!Context.Peers.TryGetValue(peer, out var linked) || linked != peerIncarnation)
             return;
 
-        _world.Frames.Receive(peer, frame);
+        Context.Frames.Receive(peer, frame);
         FollowMap();
     }
 
     /// <summary>The coordinator passed on a frame from a server that has no link to this one.</summary>
     public void Relayed(RelayedFrame frame)
     {
-        if (_world.Frames.MayBeRelayed(frame.Payload))
-            _world.Frames.Receive(frame.Server, frame.Payload);
+        if (Context.Frames.MayBeRelayed(frame.Payload))
+            Context.Frames.Receive(frame.Server, frame.Payload);
     }
 
     /// <summary>A newer revision of the map, or other advice with the same.</summary>
     public void MapChanged(MeshView map)
     {
-        if (map.Revision < _world.Map.Revision || (map.Revision == _world.Map.Revision && map.Advice.Equals(_world.Map.Advice)))
+        if (map.Revision < Context.Map.Revision || (map.Revision == Context.Map.Revision && map.Advice.Equals(Context.Map.Advice)))
             return;
 
         _handOvers.Follow(map);
@@ -303,7 +301,7 @@ public sealed class Simulation
         if (grant.Answer == LeaseAnswer.Reserved)
             _migrationTarget.Reserved(grant);
         else
-            _world.Region(grant.Region)?.Lease.Apply(grant);
+            Regions.Of(grant.Region)?.Lease.Apply(grant);
     }
 
     /// <summary>A <see cref="LoadPlayer"/> ended.</summary>
@@ -313,13 +311,13 @@ public sealed class Simulation
     public void RegionLoaded(RegionLoad load) => _assignment.Loaded(load);
 
     /// <summary>A <see cref="LoadChunks"/> ended.</summary>
-    public void ChunksLoaded(ChunksLoad load) => _paging.Loaded(load);
+    public void ChunksLoaded(ChunksLoad load) => Paging.Loaded(load);
 
     /// <summary>A <see cref="LoadDirectives"/> ended.</summary>
     public void DirectivesLoaded(DirectivesLoad load) => _directives.Loaded(load);
 
     /// <summary>A <see cref="StoreReport"/> ended.</summary>
-    public void ReportEnded(StoreReport request, ReportOutcome outcome) => _sessions.ReportEnded(request, outcome);
+    public void ReportEnded(StoreReport request, ReportOutcome outcome) => _chat.ReportEnded(request, outcome);
 
     /// <summary>A <see cref="SaveRegion"/> ended.</summary>
     public void RegionSaved(SaveResult result) => _saves.Saved(result, _sessions);
@@ -333,7 +331,7 @@ public sealed class Simulation
     /// <summary>The world runs this server's game from now on.</summary>
     internal void ActivateGame(RecordedComponents recorded = default)
     {
-        var game = _world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game.");
+        var game = Context.BuiltGame ?? throw new InvalidOperationException("This server was built without a game.");
         _game.Activate(game, HandlerTimes, recorded);
     }
 
@@ -347,33 +345,21 @@ public sealed class Simulation
     public void FreeSeats(int seats) => _idleSeats.Free(seats);
 
     /// <summary>The journal began a file: from now on it takes every region's log, beginning with everything.</summary>
-    public void JournalBegun()
-    {
-        _world.HasJournal = true;
-        _world.Regions.WakeAll();
-        foreach (var region in _world.Regions)
-            region.Log.WriteAll();
-    }
+    public void JournalBegun() => Regions.FollowJournal(isWritable: true);
 
     /// <summary>The journal takes nothing for now, and may have lost something: what it has does not count.</summary>
-    public void JournalFailed()
-    {
-        _world.HasJournal = false;
-        _world.Regions.WakeAll();
-        foreach (var region in _world.Regions)
-            region.Log.StopJournal();
-    }
+    public void JournalFailed() => Regions.FollowJournal(isWritable: false);
 
     /// <summary>The journal has a region's log up to a number on disk.</summary>
     public void JournalWritten(RegionId region, ulong epoch, ulong number)
     {
         _saves.DiskAnswered();
-        if (_world.Region(region) is { } ours && ours.Epoch == epoch)
+        if (Regions.Of(region) is { } ours && ours.Epoch == epoch)
             ours.Log.Written(number, keepsBypass: ours.Durability.KeepsJournalBypassed || _saves.AvoidsDisk(ours));
     }
 
     /// <summary>A <see cref="GenerateChunk"/> was done.</summary>
-    public void ChunkGenerated(ChunkVoxels chunk) => _terrain.Generated(chunk);
+    public void ChunkGenerated(ChunkVoxels chunk) => _generation.Generated(chunk);
 
     /// <summary>Enters a phase of an orderly stop with the next tick. Any thread may call it.</summary>
     public void BeginStop(StopPhase phase) => _stopPhase = phase;
@@ -381,14 +367,29 @@ public sealed class Simulation
     /// <summary>The process is about to go: peers and clients are told. No tick follows.</summary>
     public void Shutdown()
     {
-        foreach (var peer in _world.Peers.Keys)
+        foreach (var peer in Context.Peers.Keys)
             Output.Send(peer, new ServerStopped(), Deadline.None);
 
         _sessions.Shutdown();
     }
 
-    /// <summary>All that this server has; for checks from outside.</summary>
-    internal ServerWorld World => _world;
+    // For hosts, and for checks from outside.
+    internal TickContext Context { get; }
+
+    internal OwnedRegions Regions { get; }
+
+    internal GroundLedger Terrain { get; }
+
+    internal PlayerRoster Players { get; }
+
+    /// <summary>The structures that bodies collide with, here and beyond the borders.</summary>
+    internal SolidStructures Solids { get; }
+
+    internal TransferProtocol Transfers { get; }
+
+    internal Messages Messages { get; }
+
+    internal Errands Errands { get; }
 
     /// <summary>What clients were shown in the last tick, and the neighbours' entities; for checks from outside.</summary>
     internal (Scene Scene, EntityCopies Copies) Shown => (_scene.Scene, _entities);
@@ -397,17 +398,17 @@ public sealed class Simulation
 
     /// <summary>Null without a game or a <see cref="Stopwatch"/>.</summary>
     internal HandlerTimes? HandlerTimes =>
-        field ??= _world.BuiltGame is { } game && Stopwatch is { } clock ? new HandlerTimes(game.Handlers.Count, clock) : null;
+        field ??= Context.BuiltGame is { } game && Stopwatch is { } clock ? new HandlerTimes(game.Handlers.Count, clock) : null;
 
     /// <summary>Lets a test evict chunks at any moment.</summary>
-    internal TerrainPaging Paging => _paging;
+    internal TerrainPaging Paging { get; }
 
     /// <summary>Lets the simulator count what the game's handlers do; null until the world runs a game.</summary>
     internal Transaction? Transaction => _game.Transaction;
 
     /// <summary>Players that this server may move at this moment, and in which region; for checks from outside.</summary>
     internal IEnumerable<(PlayerId Player, RegionId Region)> Authorities() =>
-        from region in _world.Regions
+        from region in Regions
         where region.IsAuthoritative
         from player in region.Players
         where !player.IsFrozen
@@ -420,9 +421,9 @@ public sealed class Simulation
 
     private void BeginRegions()
     {
-        foreach (var region in _world.DueRegions)
-            region.BeginTick(_world.Now);
-        if (_world.Tick - _world.ArrivalTick > ArrivalTicks)
+        foreach (var region in Regions.Due)
+            region.BeginTick(Context.Now);
+        if (Context.Tick - Players.ArrivalTick > ArrivalTicks)
             return;
 
         NoteSafeStates();
@@ -432,7 +433,7 @@ public sealed class Simulation
     private void ApplyInputs()
     {
         _physicsBegan = Stopwatch?.Invoke() ?? 0;
-        foreach (var region in _world.DueRegions)
+        foreach (var region in Regions.Due)
         {
             if (region.IsAuthoritative)
                 _inputs.Step(region);
@@ -453,10 +454,10 @@ public sealed class Simulation
             return;
 
         _assignment.Apply(_handOvers.Map());
-        _world.Regions.WakeAll();
+        Regions.WakeAll();
         _migrationTarget.FollowMap();
         _backups.FollowMap();
-        _transfers.ForgetReplacedSources();
+        Transfers.Target.ForgetReplacedSources();
         _ghosts.FollowMap();
         _entityLists.FollowMap();
         _entities.FollowMap();
@@ -468,7 +469,7 @@ public sealed class Simulation
 
     private void NoteSafeStates()
     {
-        foreach (var region in _world.DueRegions)
+        foreach (var region in Regions.Due)
         {
             var safe = region.Durability.DurableNumber;
             Invariant.AtMost(safe, region.Log.Number, "only entries that were logged are durable");
@@ -476,7 +477,7 @@ public sealed class Simulation
                 player.NoteSafe(safe);
         }
 
-        foreach (var player in _world.Players.Values)
+        foreach (var player in Players.All)
         {
             if (player.Client is null)
                 _sessions.Arrived(player);

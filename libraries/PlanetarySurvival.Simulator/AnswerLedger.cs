@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -64,7 +65,7 @@ internal sealed class AnswerLedger(WholeMesh mesh)
 
     // The server that applies its forwarded inputs has no way to answer.
     private bool IsCutOff(SimulatedPlayer player) => mesh.Servers.Values.Any(server => server != player.Server &&
-        mesh.Network.IsAnyCut(player.Name, server.Name) && server.IsAlive && server.World.Players.ContainsKey(player.Id));
+        mesh.Network.IsAnyCut(player.Name, server.Name) && server.IsAlive && server.Simulation.Players.Contains(player.Id));
 
     private sealed record Open(SimulatedPlayer Player, PlayerPath? Path, long Since);
 }

@@ -3,7 +3,7 @@ using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;

@@ -1,8 +1,12 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Voxels;
 

@@ -1,7 +1,7 @@
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulator;
@@ -21,10 +21,10 @@ internal sealed class Deliveries(WholeMesh mesh)
             throw new InjectedFailure();
     }
 
-    public void OnUndelivered(ServerWorld world, Transaction transaction, PendingMessage pending)
+    public void OnUndelivered(Simulation.Simulation world, Transaction transaction, PendingMessage pending)
     {
         var message = pending.Message;
-        if (!message.Travels || message.ExpiresAt <= world.RunningMilliseconds ||
+        if (!message.Travels || message.ExpiresAt <= world.Context.RunningMilliseconds ||
             (message.Purpose == MessagePurpose.Posted && mesh.ExpiresEarly(message.Id)))
             return;
 

@@ -1,4 +1,4 @@
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulator;

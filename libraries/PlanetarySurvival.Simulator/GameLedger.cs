@@ -1,8 +1,9 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Edits;
 

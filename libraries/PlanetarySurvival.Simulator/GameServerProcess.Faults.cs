@@ -40,8 +40,8 @@ internal sealed partial class GameServerProcess
 
     private void Visit()
     {
-        (Bug ?? _mesh.Poison)?.Check(World);
-        if (_mesh.Script is { CostOf: { } costOf } && World.Trail.Place is { Stage: > 0, Region: > 0 } place)
+        (Bug ?? _mesh.Poison)?.Check(_simulation);
+        if (_mesh.Script is { CostOf: { } costOf } && _simulation.Context.Trail.Place is { Stage: > 0, Region: > 0 } place)
             _computed += costOf(this, place);
     }
 
@@ -70,9 +70,9 @@ internal sealed partial class GameServerProcess
             _loop.Step(input with { Date = input.Date + _mesh.Skipped, SnapshotInterval = SnapshotInterval }, load: 0);
             return true;
         }
-        catch (Poison.StrikeException strike) when (World.Trail.Freeze())
+        catch (Poison.StrikeException strike) when (_simulation.Context.Trail.Freeze())
         {
-            Time.Tell($"the tick of {Name} is poisoned in {_simulation.Describe(World.Trail.Place)}: {strike.Effect}");
+            Time.Tell($"the tick of {Name} is poisoned in {_simulation.Describe(_simulation.Context.Trail.Place)}: {strike.Effect}");
             _mesh.Count("poisoned servers");
             _tickResumesAt = long.MaxValue;
             _mesh.Restart(this, Timeline.Second, isReported: true);
@@ -84,7 +84,7 @@ internal sealed partial class GameServerProcess
             else if (strike.Effect == FaultKind.Vanished)
             {
                 var text = new byte[TrailFile.Digits];
-                TrailFile.Write(World.Trail.Place, followsFailover: false, text);
+                TrailFile.Write(_simulation.Context.Trail.Place, followsFailover: false, text);
                 Trail = $"{Incarnation} {System.Text.Encoding.ASCII.GetString(text)}";
                 Die();
             }

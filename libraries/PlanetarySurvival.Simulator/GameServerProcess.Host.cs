@@ -1,8 +1,19 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Ticking;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Rules;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -29,7 +40,7 @@ internal sealed partial class GameServerProcess : IServerHost, IStorage
 
     public bool MayLeave(in OutputEntry entry)
     {
-        if (entry.Peer is not null && !World.HasJournal)
+        if (entry.Peer is not null && !_simulation.Regions.HasJournal)
             _mesh.Ledger.Logged(this, _simulation.Output.Bytes(entry));
         return _entriesLeft-- > 0 && _node.MayLeave(entry, Clock);
     }

@@ -1,6 +1,8 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Recovery;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 

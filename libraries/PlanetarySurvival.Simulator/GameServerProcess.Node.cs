@@ -2,7 +2,7 @@ using Google.Protobuf;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leadership;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Simulator;

@@ -7,10 +7,15 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 
 namespace PlanetarySurvival.Simulator;
@@ -47,14 +52,14 @@ internal sealed partial class GameServerProcess : Process
         Incarnation = incarnation;
         _simulation = new Simulation.Simulation(name, Incarnation, mesh.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild());
         _loop = new ServerLoop(_simulation, this, new LoadGovernor(), new LoginQueue(Machine));
-        _simulation.World.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
+        _simulation.Transfers.Target.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
         MeshTime = new MeshClock(Machine, UnseenMeters.Factory, NullLogger<MeshClock>.Instance);
         _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases, MeshTime);
         Bug = mesh.BadBuilds.GetValueOrDefault(name);
         _node.Build = Bug is null ? "good" : "bad";
-        World.Trail.Moved = Visit;
-        World.Trail.Stopwatch = () => _computed;
-        World.OutcomeUnknown = mesh.Answers.OutcomeUnknown;
+        _simulation.Context.Trail.Moved = Visit;
+        _simulation.Context.Trail.Stopwatch = () => _computed;
+        _simulation.Errands.OutcomeUnknown = mesh.Answers.OutcomeUnknown;
         _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _disk = mesh.DiskOf(name);
@@ -97,9 +102,6 @@ internal sealed partial class GameServerProcess : Process
         base.Die();
         _disk.Crash(new Random(Time.Pick(int.MaxValue)));
     }
-
-    /// <summary>All that it holds, for the oracles.</summary>
-    public ServerWorld World => _simulation.World;
 
     public Simulation.Simulation Simulation => _simulation;
 
@@ -177,8 +179,8 @@ internal sealed partial class GameServerProcess : Process
         GiveUpInTime(givenUp);
         _simulation.Transaction?.Committed = (region, effects) => GameLedger.Note(region, effects, _mesh.Game!.Game);
         _simulation.Transaction?.AfterHandler = _mesh.Deliveries.AfterHandler;
-        World.Undelivered = pending => _mesh.Deliveries.OnUndelivered(World, _simulation.Transaction!, pending);
-        World.ExpiresEarly = _mesh.ExpiresEarly;
+        _simulation.Messages.Undelivered = pending => _mesh.Deliveries.OnUndelivered(_simulation, _simulation.Transaction!, pending);
+        _simulation.Messages.ChooseExpired = _mesh.ExpiresEarly;
     }
 
     // As GivenUpComponents.
@@ -186,12 +188,12 @@ internal sealed partial class GameServerProcess : Process
     {
         recorded |= _node.Builds.GivenUp;
         _node.ReportGivenUp(recorded);
-        if ((recorded | MeshBuilds.Of(World.BuiltGame).GivenUp) == recorded)
+        if ((recorded | MeshBuilds.Of(_simulation.Context.BuiltGame).GivenUp) == recorded)
             return;
 
         Later(250 * Timeline.Millisecond, () =>
         {
-            var due = _node.Builds.ToGiveUp(World.BuiltGame);
+            var due = _node.Builds.ToGiveUp(_simulation.Context.BuiltGame);
             _mesh.Database.Ask(this, Record, answer => GiveUpInTime(answer is null ? recorded : recorded | due));
 
             object Record()
@@ -219,9 +221,9 @@ internal sealed partial class GameServerProcess : Process
         var (began, computed) = (ServerUsage.Clock, _computed);
         _loop.Drain();
         if (_mesh.Lacks(Rule.HandOverIsConfirmed))
-            World.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
+            _simulation.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
         _mesh.Ledger.Check(this);
-        var (regions, players) = (World.Regions.ToArray(), World.Players.Values.ToArray());
+        var (regions, players) = (_simulation.Regions.ToArray(), _simulation.Players.All.ToArray());
         var allocated = GC.GetAllocatedBytesForCurrentThread();
         if (!TryStep(now))
             return;
@@ -229,7 +231,7 @@ internal sealed partial class GameServerProcess : Process
         _mesh.Script?.BytesAllocated += GC.GetAllocatedBytesForCurrentThread() - allocated;
         if (_mesh.Script?.Stalls(this) == true)
             SkipClock(_node.Lease.HeldMicroseconds);
-        _mesh.Ledger.NoteCommits(regions, World.Tick);
+        _mesh.Ledger.NoteCommits(regions, _simulation.Context.Tick);
         _mesh.Ledger.NoteHandedOver(this, players);
         _mesh.Ledger.Check(this);
         _usage?.Ticks.Add(ServerUsage.Clock - began);
@@ -270,5 +272,5 @@ internal sealed partial class GameServerProcess : Process
     }
 
     /// <summary>Before the next tick, evicts half of the edited chunks, although players are near them.</summary>
-    public void EvictTerrain() => _arrived.Enqueue(() => World.Ground.Chunks.Where(_ => Time.Chance(0.5)).ToList().ForEach(_simulation.Paging.Evict));
+    public void EvictTerrain() => _arrived.Enqueue(() => _simulation.Terrain.Chunks.Where(_ => Time.Chance(0.5)).ToList().ForEach(_simulation.Paging.Evict));
 }

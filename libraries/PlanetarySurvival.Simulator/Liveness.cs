@@ -1,6 +1,10 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -65,9 +69,9 @@ internal sealed class Liveness(WholeMesh mesh)
     // A player in a transfer depends on the target region too.
     private bool CanProgress(SimulatedPlayer player, Dictionary<RegionId, RegionRecord> able)
     {
-        if (player.Server is not { } server || player.Inputs <= player.Last.SafeInput || server.World.Players.GetValueOrDefault(player.Id) is not { } avatar)
+        if (player.Server is not { } server || player.Inputs <= player.Last.SafeInput || server.Simulation.Players.Find(player.Id) is not { } avatar)
             return false;
-        if (server.World.HeldPlayers.Contains(player.Id) || mesh.Time.Now < player.Link.CongestedUntil)
+        if (server.Simulation.Players.IsHeld(player.Id) || mesh.Time.Now < player.Link.CongestedUntil)
             return false;
         if (!mesh.Database.IsHealthy && avatar.Region.Paging.PagedOut.IsNear(avatar.Place))
             return false;
@@ -78,7 +82,7 @@ internal sealed class Liveness(WholeMesh mesh)
 
         // The coordinator relays a transfer across a partition once the link has timed out.
         bool IsReached(string owner) => !mesh.Network.IsAnyCut(player.Name, owner) &&
-            !(mesh.Network.IsAnyCut(server.Name, owner) && server.World.IsLinked(owner));
+            !(mesh.Network.IsAnyCut(server.Name, owner) && server.Simulation.Context.IsLinked(owner));
     }
 
     private bool Reaches(Holder holder, string other) =>
@@ -87,7 +91,7 @@ internal sealed class Liveness(WholeMesh mesh)
         !mesh.Network.IsAnyCut(holder.Server, other);
 
     private OwnedRegion? Held(RegionRecord record) =>
-        mesh.Servers[record.Owner.Server].World.Region(record.Id) is { } region && region.Epoch == record.Epoch ? region : null;
+        mesh.Servers[record.Owner.Server].Simulation.Regions.Of(record.Id) is { } region && region.Epoch == record.Epoch ? region : null;
 
     /// <summary>Since when a region's log is expected to become safe up to a number.</summary>
     private readonly record struct Wait(long Since, ulong Epoch, ulong Number);

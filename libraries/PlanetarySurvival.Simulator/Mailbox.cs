@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Gameplay;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -1,9 +1,13 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Bodies;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Edits;
@@ -49,7 +53,7 @@ internal sealed class Matter(WholeMesh mesh)
     {
         var regions = mesh.Map.Regions.Values.Select(record => mesh.Servers[record.Owner.Server] is { IsAlive: true } server &&
             !server.IsPoisoned &&
-            server.World.Region(record.Id) is { Lifecycle.IsLoaded: true, Lease.WasGranted: true } region &&
+            server.Simulation.Regions.Of(record.Id) is { Lifecycle.IsLoaded: true, Lease.WasGranted: true } region &&
                 region.Epoch == record.Epoch ? region : null).ToArray();
         if (regions.Contains(null) || !ThinWorld.Regions.All(mesh.Map.Overlaps) ||
             (Game is not null && !mesh.Database.Entities.All(row => mesh.Map.Overlaps(row.Cell))))
@@ -135,8 +139,8 @@ internal sealed class Matter(WholeMesh mesh)
 
     private OwnedRegion WithTransfers(RegionId id, JournalNote checkpoint)
     {
-        var world = mesh.Servers.Values.First().World;
-        var region = new OwnedRegion(new RegionView(id, checkpoint.Epoch, checkpoint.Server, default, null, default, false, true, false), world);
+        var world = mesh.Servers.Values.First().Simulation;
+        var region = new OwnedRegion(new RegionView(id, checkpoint.Epoch, checkpoint.Server, default, null, default, false, true, false), world.Context);
         return OpenTransfers.TryRestore(checkpoint.Transfers, region, tick: 0) ? region : throw StoredRows.UnreadableTransfers(id);
     }
 
@@ -195,7 +199,7 @@ internal sealed class Matter(WholeMesh mesh)
                 census.Entities.Add(region.Entities[row]);
         }
 
-        var ground = mesh.Servers[region.View.Owner!].World.Ground;
+        var ground = mesh.Servers[region.View.Owner!].Simulation.Terrain;
         foreach (var chunk in ground.Of(region.Id))
             Add(ref sum, census, chunk, ground.StampOf(chunk), ground.Encode(chunk));
         foreach (var row in region.Paging.PagedOut.Count > 0 ? mesh.Database.Chunks.Where(row => region.Paging.PagedOut.Contains(row.Chunk)) : [])

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Simulator;
@@ -12,7 +12,7 @@ internal sealed class MutableNode(
     WholeMesh mesh, MeshOptions options, Simulation.Simulation core, MeshInbox inbox, RegionReleases releases, MeshClock clock)
     : ServerNode(new() { GameHost = "127.0.0.1", GamePort = 7777 }, options, core, inbox, releases, clock, NullLoggerFactory.Instance)
 {
-    private readonly ServerWorld _world = core.World;
+    private readonly Simulation.Simulation _world = core;
     private MeshState _expected = MeshState.Empty;
 
     protected override TimeSpan NamedLease => mesh.Lacks(Rule.LeaseIsNamed) ? base.NamedLease / 3 : base.NamedLease;
@@ -40,7 +40,7 @@ internal sealed class MutableNode(
     protected override bool TryReadMap(Wire.MeshMap map, MeshView known, out MeshView? view)
     {
         view = base.TryReadMap(map, known, out var read)
-            ? mesh.Read(read!, known, _expected, _world.Incarnation)
+            ? mesh.Read(read!, known, _expected, _world.Context.Incarnation)
             : throw new InvalidOperationException($"Revision {map.Revision} of the map cannot be read with revision {known.Revision}.");
         return true;
     }

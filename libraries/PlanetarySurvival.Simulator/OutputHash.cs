@@ -1,5 +1,6 @@
 using System.Numerics;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulator;
 

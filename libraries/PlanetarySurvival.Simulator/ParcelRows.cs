@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulator;
 

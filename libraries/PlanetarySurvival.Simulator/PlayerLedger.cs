@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Gameplay;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -54,7 +57,7 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
         if (!isOn)
             return;
 
-        foreach (var player in server.World.Players.Values)
+        foreach (var player in server.Simulation.Players.All)
             CopyOf(player);
     }
 
@@ -75,7 +78,7 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
     /// <param name="players">Its players before the tick.</param>
     public void NoteHandedOver(GameServerProcess server, Player[] players)
     {
-        foreach (var player in players.Where(player => isOn && !server.World.Regions.Contains(player.Region)))
+        foreach (var player in players.Where(player => isOn && !server.Simulation.Regions.Contains(player.Region)))
             NoteState(player);
     }
 
@@ -85,7 +88,7 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
         if (!isOn)
             return;
 
-        foreach (var player in server.World.Players.Values)
+        foreach (var player in server.Simulation.Players.All)
         {
             var (account, copy) = NoteState(player);
             if (player is not { Region.IsAuthoritative: true, IsVisible: true, IsFrozen: false })

@@ -2,7 +2,7 @@ using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -1,7 +1,7 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -11,11 +11,11 @@ namespace PlanetarySurvival.Simulator;
 /// <param name="Stage">The first stage.</param>
 internal sealed record Poison(WorldPart? Part, FaultKind Effect, int Stage = 5)
 {
-    public void Check(ServerWorld world)
+    public void Check(Simulation.Simulation world)
     {
-        var place = world.Trail.Place;
+        var place = world.Context.Trail.Place;
         if (place.Stage >= Stage && (Part is null ? place.Player != 0 : place.Player == Part.Player.Value) &&
-            RegionId.TryUnpack(place.Region, out var region) && world.Region(region) is { IsAuthoritative: true } &&
+            RegionId.TryUnpack(place.Region, out var region) && world.Regions.Of(region) is { IsAuthoritative: true } &&
             (Part is not { Region.IsNone: false } || Part.Region.Overlaps(region)))
             throw new StrikeException(Effect);
     }

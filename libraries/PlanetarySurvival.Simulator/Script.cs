@@ -1,7 +1,8 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 

@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Recovery;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -1,5 +1,6 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -102,7 +103,7 @@ internal sealed partial class Storm
 
         void Await()
         {
-            if (player.Server?.World.Players.GetValueOrDefault(player.Id)?.Teleport is not null)
+            if (player.Server?.Simulation.Players.Find(player.Id)?.Crossing.Teleport is not null)
                 LoseDatabase();
             else if (_time.Now < _end - Second && _mesh.Teleports.Open.Any(order => order.Player == player.Id))
                 _time.After(50 * Millisecond, Await);

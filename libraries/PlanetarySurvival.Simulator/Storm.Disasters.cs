@@ -1,5 +1,6 @@
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -1,4 +1,5 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -84,7 +85,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
         _time.At(_end, () =>
         {
             _mesh.PlayerLimits.Remove(name);
-            if (_mesh.Servers[name].World.Options.PlayersPerServerMax == limit)
+            if (_mesh.Servers[name].Simulation.Context.Options.PlayersPerServerMax == limit)
                 Terminate(_mesh.Servers[name]);
         });
     }

@@ -1,4 +1,4 @@
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulator;

@@ -1,5 +1,6 @@
 using System.Globalization;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.Simulator;
 

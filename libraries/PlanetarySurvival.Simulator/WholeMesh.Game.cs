@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -83,7 +84,7 @@ internal sealed partial class WholeMesh
     private void FinishUpgrade()
     {
         _isUpgraded = true;
-        foreach (var server in Servers.Values.Where(server => server.IsAlive && server.World.BuiltGame != Game?.Game).ToArray())
+        foreach (var server in Servers.Values.Where(server => server.IsAlive && server.Simulation.Context.BuiltGame != Game?.Game).ToArray())
         {
             server.Terminate();
             Restart(server, Quiet, isReported: true);

@@ -1,5 +1,7 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -237,8 +239,8 @@ internal sealed partial class WholeMesh
             if (region is not { Open: true, BackupSynced: true, OwnerGone: false } || owner.Incarnation != region.Owner.Incarnation.Value ||
                 _gone.Overlaps([owner.Name, region.Backup?.Server ?? ""]))
                 yield return $"{region}";
-            if (owner.World.Region(id) is not { IsAuthoritative: true })
-                yield return $"{owner.Name} does not act for {id}: {owner.World.Region(id)?.Lifecycle.Closure}";
+            if (owner.Simulation.Regions.Of(id) is not { IsAuthoritative: true })
+                yield return $"{owner.Name} does not act for {id}: {owner.Simulation.Regions.Of(id)?.Lifecycle.Closure}";
         }
 
         var servers = Servers.Values.Where(server => !_gone.Contains(server.Name)).ToArray();

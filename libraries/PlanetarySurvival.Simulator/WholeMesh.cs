@@ -5,9 +5,13 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -148,7 +152,7 @@ internal sealed partial class WholeMesh
     public List<SimulatedPlayer> Players { get; } = [];
 
     /// <summary>The committed regions, each as its owner holds it; null where the owner does not.</summary>
-    public IEnumerable<OwnedRegion?> Owned => Map.Regions.Values.Select(region => Servers[region.Owner.Server].World.Region(region.Id));
+    public IEnumerable<OwnedRegion?> Owned => Map.Regions.Values.Select(region => Servers[region.Owner.Server].Simulation.Regions.Of(region.Id));
 
     /// <summary>Called once, with source and target, when the next handover has been sent.</summary>
     public Action<GameServerProcess, GameServerProcess>? AtNextHandOver { get; set; }
@@ -478,12 +482,12 @@ internal sealed partial class WholeMesh
     private void CheckWorldTime()
     {
         var tolerance = TimeSpan.FromSeconds(5) + TimeSpan.FromMicroseconds(Time.Now / 10);
-        foreach (var server in Servers.Values.Where(one => one.IsRunning && one.World.Regions.Exists(region => region.IsAuthoritative)))
+        foreach (var server in Servers.Values.Where(one => one.IsRunning && one.Simulation.Regions.Exists(region => region.IsAuthoritative)))
         {
             // A server adds skipped time from its next tick on.
-            var ahead = server.World.RunningTime - Time.Date;
+            var ahead = server.Simulation.Context.RunningTime - Time.Date;
             if (ahead > tolerance + Skipped || -ahead > tolerance + TimeSpan.FromMicroseconds(Time.Now))
-                Observer.Fail($"F5: {server.Name} lets things expire at {server.World.RunningTime:u}, but it is {Time.Date:u}");
+                Observer.Fail($"F5: {server.Name} lets things expire at {server.Simulation.Context.RunningTime:u}, but it is {Time.Date:u}");
         }
     }
 

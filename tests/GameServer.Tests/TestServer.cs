@@ -6,7 +6,7 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests;

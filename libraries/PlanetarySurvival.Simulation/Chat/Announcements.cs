@@ -1,6 +1,17 @@
 using PlanetarySurvival.Contracts.Cache;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
@@ -8,7 +19,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// The operators' recent announcements. A client with numbered chat gets all of them when it arrives and drops duplicates itself, so it
 /// misses none in a transfer or failover. Any other client gets those since its arrival.
 /// </summary>
-internal sealed class Announcements(ServerWorld world, ChatDelivery delivery)
+internal sealed class Announcements(TickContext context, ChatDelivery delivery)
 {
     private const int KeptMax = 16;
     private const uint KeptTicks = 30 * ProtocolLimits.TickRate;
@@ -21,12 +32,12 @@ internal sealed class Announcements(ServerWorld world, ChatDelivery delivery)
         if (_recent.Count == KeptMax)
             _recent.Dequeue();
         var line = new ChatLine(default, "", PlayerText.Clean(announcement.Text));
-        _recent.Enqueue((new NumberedLine(announcement.Id, 1, line), _end++, world.Tick));
+        _recent.Enqueue((new NumberedLine(announcement.Id, 1, line), _end++, context.Tick));
     }
 
     public void Step(Client client)
     {
-        while (_recent.TryPeek(out var oldest) && world.Tick - oldest.Tick > KeptTicks)
+        while (_recent.TryPeek(out var oldest) && context.Tick - oldest.Tick > KeptTicks)
             _recent.Dequeue();
 
         var chat = client.Chat;
@@ -35,7 +46,7 @@ internal sealed class Announcements(ServerWorld world, ChatDelivery delivery)
             return;
 
         // A line without its id would be shown twice by a client whose ChatResume is still on its way.
-        if (!chat.IsNumbered && world.Tick - arrived < ChatDelivery.StartTicksMax)
+        if (!chat.IsNumbered && context.Tick - arrived < ChatDelivery.StartTicksMax)
             return;
 
         foreach (var (line, position, tick) in _recent)

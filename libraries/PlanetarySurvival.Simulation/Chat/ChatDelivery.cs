@@ -1,6 +1,16 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
@@ -8,7 +18,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// Sends each client the lines of the history that it can hear. When a player arrives, delivery starts in the past: a client with numbered chat says how
 /// far back and drops duplicates itself; for any other, the previous server lists the lines to leave out.
 /// </summary>
-internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatFilters filters, HeardLines heard)
+internal sealed class ChatDelivery(TickContext context, ChatHistory history, ChatFilters filters, HeardLines heard)
 {
     /// <summary>Without a <see cref="ChatResume"/> or a <see cref="ChatHandOver"/> by then, delivery starts at the arrival.</summary>
     public const uint StartTicksMax = ProtocolLimits.TickRate;
@@ -28,7 +38,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     {
         chat.IsNumbered = true;
         if (chat.MayResume)
-            chat.ReplayFromTick = Math.Min(chat.ReplayFromTick ?? long.MaxValue, world.Tick - resume.ReplayMilliseconds * ProtocolLimits.TickRate / 1000L);
+            chat.ReplayFromTick = Math.Min(chat.ReplayFromTick ?? long.MaxValue, context.Tick - resume.ReplayMilliseconds * ProtocolLimits.TickRate / 1000L);
         chat.MayResume = false;
     }
 
@@ -42,7 +52,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
 
         if (chat.ArrivedTick is null)
         {
-            chat.ArrivedTick = world.Tick;
+            chat.ArrivedTick = context.Tick;
             chat.ArrivedAt = history.End;
             _movedOn.Remove(client.Id);
         }
@@ -54,7 +64,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
         if (chat.Next is not { } next || (!chat.IsNumbered && (player.IsFrozen || !player.Region.IsAuthoritative)))
             return;
 
-        for (next = Math.Max(next, history.Start); next < history.End && chat.Credit.HasRoom(world.Tick, client.Path); next++)
+        for (next = Math.Max(next, history.Start); next < history.End && chat.Credit.HasRoom(context.Tick, client.Path); next++)
         {
             if (!Hears(client, player, next))
                 continue;
@@ -68,24 +78,24 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
 
     public void Send(Client client, in NumberedLine line)
     {
-        var buffer = world.Output.Reserve(NumberedLine.SizeMax);
+        var buffer = context.Output.Reserve(NumberedLine.SizeMax);
         var length = client.Chat.IsNumbered && line.Number != 0 ? line.Write(buffer) : line.Line.Write(buffer);
         client.Chat.Credit.Spend(length);
-        world.Output.CommitClient(client.Connection, length, Delivery.Reliable);
+        context.Output.CommitClient(client.Connection, length, Delivery.Reliable);
     }
 
     public void TakeOver(in ChatHandOver handOver)
     {
         foreach (var (player, (_, tick)) in _handedOver)
         {
-            if (world.Tick - tick > HandOverTicks)
+            if (context.Tick - tick > HandOverTicks)
                 _handedOver.Remove(player);
         }
 
-        if (_movedOn.Remove(handOver.Player, out var next) && world.Tick - next.Tick <= StartTicksMax)
+        if (_movedOn.Remove(handOver.Player, out var next) && context.Tick - next.Tick <= StartTicksMax)
             Send(next.Server, handOver);
         else
-            _handedOver[handOver.Player] = (handOver.Heard, world.Tick);
+            _handedOver[handOver.Player] = (handOver.Heard, context.Tick);
     }
 
     private void Start(Client client, Player player)
@@ -96,12 +106,12 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
             chat.Next = Rewind(client, player, tick);
             chat.ReplayFromTick = null;
         }
-        else if (chat.Next is null && _handedOver.Remove(client.Id, out var handOver) && world.Tick - handOver.Tick <= HandOverTicks)
+        else if (chat.Next is null && _handedOver.Remove(client.Id, out var handOver) && context.Tick - handOver.Tick <= HandOverTicks)
         {
             chat.HeardElsewhere = handOver.Heard;
             chat.Next = Rewind(client, player, (long)handOver.Tick - HandOverTicks);
         }
-        else if (world.Tick - chat.ArrivedTick >= StartTicksMax)
+        else if (context.Tick - chat.ArrivedTick >= StartTicksMax)
         {
             chat.Next ??= chat.ArrivedAt;
         }
@@ -128,7 +138,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     {
         var chat = client.Chat;
         heard.Follow(client.Id, server);
-        var hasList = _handedOver.Remove(client.Id, out var list) && world.Tick - list.Tick <= HandOverTicks;
+        var hasList = _handedOver.Remove(client.Id, out var list) && context.Tick - list.Tick <= HandOverTicks;
         if (chat is { IsNumbered: false, Next: { } next })
             Send(server, new ChatHandOver(client.Id, LinesBefore(next, chat)));
         else if (!chat.IsNumbered && hasList)
@@ -146,23 +156,23 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     {
         foreach (var (other, (_, tick)) in _movedOn)
         {
-            if (world.Tick - tick > StartTicksMax)
+            if (context.Tick - tick > StartTicksMax)
                 _movedOn.Remove(other);
         }
 
-        _movedOn[player] = (server, world.Tick);
+        _movedOn[player] = (server, context.Tick);
     }
 
     private void Send(string server, in ChatHandOver handOver)
     {
-        if (world.Peers.ContainsKey(server))
-            world.Output.Send(server, handOver, Deadline.None);
+        if (context.Peers.ContainsKey(server))
+            context.Output.Send(server, handOver, Deadline.None);
     }
 
     private HashSet<ChatId> LinesBefore(long next, ClientChat chat)
     {
         var lines = new HashSet<ChatId>();
-        for (var position = history.End - 1; position >= history.Start && world.Tick - history[position].Tick <= 2 * HandOverTicks; position--)
+        for (var position = history.End - 1; position >= history.Start && context.Tick - history[position].Tick <= 2 * HandOverTicks; position--)
         {
             if (position < next || chat.HeardElsewhere?.Contains(history[position].Id) == true)
                 lines.Add(history[position].Id);

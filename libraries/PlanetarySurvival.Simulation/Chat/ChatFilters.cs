@@ -1,6 +1,16 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
@@ -8,7 +18,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// Caches mutes and block lists. While the database does not answer, the last known ones stay in force, and the server asks its peers for
 /// newer ones. It asks for standby connections too, so a filter is on a player's next server before the player is.
 /// </summary>
-internal sealed class ChatFilters(ServerWorld world) : IFrameReceiver
+internal sealed class ChatFilters(TickContext context, PlayerRoster players) : IFrameReceiver
 {
     /// <summary>A new connection's chat waits this long for a fresh filter. An older one then serves.</summary>
     private const uint WaitTicksMax = 3 * ProtocolLimits.TickRate;
@@ -35,21 +45,19 @@ internal sealed class ChatFilters(ServerWorld world) : IFrameReceiver
 
     /// <summary>Whether the client has a filter that was read since it connected, or an older one and has waited long enough.</summary>
     public bool IsReady(Client client) =>
-        _filters.TryGetValue(client.Id, out var known) && (known.ReadTick >= client.Chat.ConnectedTick || HasWaited(client));
+        _filters.TryGetValue(client.Id, out var known) && (known.ReadTick >= client.SinceTick || HasWaited(client));
 
-    public bool HasWaited(Client client) => world.Tick - client.Chat.ConnectedTick > WaitTicksMax;
+    public bool HasWaited(Client client) => context.Tick - client.SinceTick > WaitTicksMax;
 
-    public void Follow(DirectivesLoad load)
+    /// <summary>Takes over what the database has said of some players.</summary>
+    public void Follow(IReadOnlyList<PlayerId> read, IReadOnlyCollection<PlayerId> muted, ILookup<PlayerId, PlayerId> blocked)
     {
-        if (load.Directives is not { } directives)
-            return;
-
-        _askedOrReadTick = world.Tick;
-        foreach (var player in load.Request.Players)
-            _filters[player] = (new ChatFilter(directives.Muted.Contains(player), directives.Blocked[player]), world.Tick);
+        _askedOrReadTick = context.Tick;
+        foreach (var player in read)
+            _filters[player] = (new ChatFilter(muted.Contains(player), blocked[player]), context.Tick);
         foreach (var (player, known) in _filters)
         {
-            if (world.Tick - known.ReadTick > KeptTicks)
+            if (context.Tick - known.ReadTick > KeptTicks)
                 _filters.Remove(player);
         }
     }
@@ -57,22 +65,22 @@ internal sealed class ChatFilters(ServerWorld world) : IFrameReceiver
     /// <param name="connected">The players whose clients are connected, standby connections included.</param>
     public void Step(Dictionary<PlayerId, Client>.KeyCollection connected)
     {
-        if (world.Tick - _askedOrReadTick <= AskTicks || connected.Count + world.Players.Count == 0)
+        if (context.Tick - _askedOrReadTick <= AskTicks || connected.Count + players.Count == 0)
             return;
 
-        _askedOrReadTick = world.Tick;
-        foreach (var players in connected.Union(world.Players.Keys).Chunk(ChatFiltersWanted.PlayersMax))
+        _askedOrReadTick = context.Tick;
+        foreach (var some in connected.Union(players.Ids).Chunk(ChatFiltersWanted.PlayersMax))
         {
-            var wanted = new ChatFiltersWanted([.. players.Select(player => (player, AgeOf(player)))]);
-            foreach (var peer in world.Peers.Keys)
-                world.Output.Send(peer, wanted, Deadline.None);
+            var wanted = new ChatFiltersWanted([.. some.Select(player => (player, AgeOf(player)))]);
+            foreach (var peer in context.Peers.Keys)
+                context.Output.Send(peer, wanted, Deadline.None);
         }
     }
 
     private void OnChatFilterCopy(string from, in ChatFilterCopy copy)
     {
         if (copy.AgeTicks < AgeOf(copy.Player))
-            _filters[copy.Player] = (copy.Filter, (long)world.Tick - copy.AgeTicks);
+            _filters[copy.Player] = (copy.Filter, (long)context.Tick - copy.AgeTicks);
     }
 
     private void OnChatFiltersWanted(string peer, in ChatFiltersWanted wanted)
@@ -80,12 +88,12 @@ internal sealed class ChatFilters(ServerWorld world) : IFrameReceiver
         foreach (var (player, ageTicks) in wanted.Players)
         {
             if (Of(player) is { } filter && (long)AgeOf(player) + AskTicks < ageTicks)
-                world.Output.Send(peer, new ChatFilterCopy(player, AgeOf(player), filter), Deadline.None);
+                context.Output.Send(peer, new ChatFilterCopy(player, AgeOf(player), filter), Deadline.None);
         }
     }
 
     private uint AgeOf(PlayerId player) =>
-        _filters.TryGetValue(player, out var known) ? (uint)Math.Min(world.Tick - known.ReadTick, uint.MaxValue) : uint.MaxValue;
+        _filters.TryGetValue(player, out var known) ? (uint)Math.Min(context.Tick - known.ReadTick, uint.MaxValue) : uint.MaxValue;
 }
 
 /// <summary>Whether a player is muted, and whom the player has blocked.</summary>

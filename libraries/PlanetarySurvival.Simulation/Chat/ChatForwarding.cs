@@ -1,11 +1,21 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
 /// <summary>Sends a line to the servers that have a listener, or may get one: the owners and replicas of the regions within earshot.</summary>
-internal sealed class ChatForwarding(ServerWorld world)
+internal sealed class ChatForwarding(TickContext context)
 {
     /// <summary>A listener can be outside its region, or enter another one while the line is on its way.</summary>
     private const double RangeMetres = ProtocolLimits.EarshotMetres + 20;
@@ -15,10 +25,10 @@ internal sealed class ChatForwarding(ServerWorld world)
     public void Send(in SpokenLine line, RegionId region)
     {
         _sentTo.Clear();
-        var own = world.Map.Region(region);
+        var own = context.Map.Region(region);
         SendTo(own?.Owner, line);
         SendTo(own?.Backup, line);
-        foreach (var view in world.Map.Touching(region))
+        foreach (var view in context.Map.Touching(region))
         {
             if (view.Region.DistanceMetres(line.Place) > RangeMetres)
                 continue;
@@ -30,7 +40,7 @@ internal sealed class ChatForwarding(ServerWorld world)
 
     private void SendTo(string? peer, in SpokenLine line)
     {
-        if (peer is not null && world.Peers.ContainsKey(peer) && _sentTo.Add(peer))
-            world.Output.Send(peer, new ForwardedLine(line.Place, line.Message), Deadline.None);
+        if (peer is not null && context.Peers.ContainsKey(peer) && _sentTo.Add(peer))
+            context.Output.Send(peer, new ForwardedLine(line.Place, line.Message), Deadline.None);
     }
 }

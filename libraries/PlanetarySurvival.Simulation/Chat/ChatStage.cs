@@ -1,10 +1,21 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
 /// <summary>Accepts chat from clients, peers and operators. <c>docs/netcode.md</c> explains why each line arrives once and in order.</summary>
-internal sealed class ChatStage : IFrameReceiver
+internal sealed class ChatStage(TickContext context, PlayerRoster players, ClientSessions sessions) : IFrameReceiver
 {
     private const string MutedNotice = "You are muted, so nobody received your message.";
     private const string UnavailableNotice = "Chat is not available right now, so nobody received your message.";
@@ -25,71 +36,75 @@ internal sealed class ChatStage : IFrameReceiver
     /// <summary>How long after a hand-over a line is still accepted: the client may have sent it before it knew.</summary>
     private const uint LateTicksMax = 2 * ProtocolLimits.TickRate;
 
-    private readonly ServerWorld _world;
     private readonly ChatHistory _history = new();
-    private readonly ChatFilters _filters;
-    private readonly ChatForwarding _forwarding;
-    private readonly ChatDelivery _delivery;
-    private readonly HeardLines _heard;
-    private readonly PlayerReports _reports;
+    private readonly ChatForwarding _forwarding = new(context);
+    private readonly HeardLines _heard = new(context, players);
 
-    public ChatStage(ServerWorld world)
-    {
-        _world = world;
-        _filters = new ChatFilters(world);
-        _forwarding = new ChatForwarding(world);
-        _heard = new HeardLines(world);
-        _reports = new PlayerReports(world, _heard);
-        _delivery = new ChatDelivery(world, _history, _filters, _heard);
-        Announcements = new Announcements(world, _delivery);
-    }
+    public ChatFilters Filters { get; } = new(context, players);
 
-    public Announcements Announcements { get; }
+    public Announcements Announcements => field ??= new(context, Delivery);
 
-    public ChatFilters Filters => _filters;
+    private ChatDelivery Delivery => field ??= new(context, _history, Filters, _heard);
 
-    public HeardLines Heard => _heard;
-
-    public PlayerReports Reports => _reports;
+    private PlayerReports Reports => field ??= new(context, _heard);
 
     public void Register(FrameRouter frames)
     {
-        frames.On<ForwardedLine>((_, in frame) => _history.Add(new SpokenLine(frame.Line, frame.Place, _world.Tick)));
-        frames.On<ChatHandOver>((_, in handOver) => _delivery.TakeOver(handOver));
-        _filters.Register(frames);
+        frames.On<ForwardedLine>((_, in frame) => _history.Add(new SpokenLine(frame.Line, frame.Place, context.Tick)));
+        frames.On<ChatHandOver>((_, in handOver) => Delivery.TakeOver(handOver));
+        Filters.Register(frames);
         _heard.Register(frames);
+        foreach (var kind in (MessageKind[])[MessageKind.Say, MessageKind.NumberedSay, MessageKind.ChatResume, MessageKind.PlayerReport])
+            sessions.On(kind, OnMessage);
+        sessions.Welcomed += OnWelcomed;
+
+        // A client's last words may arrive in the tick of its goodbye.
+        sessions.Leaving += Step;
+        players.ClientMoved += (client, to) => client.Chat.MovedTo = to ?? "";
+    }
+
+    public void Step()
+    {
+        foreach (var client in sessions.Clients)
+            Step(client);
+        _heard.Step();
+        Filters.Step(sessions.Connected());
+    }
+
+    public void ReportEnded(StoreReport request, ReportOutcome outcome)
+    {
+        if (sessions.ClientOf(request.Reporter) is { } client)
+            Reports.Answer(client, new ReportAnswer(request.Report.Request, outcome));
     }
 
     /// <summary>Publishes what the client has said, and sends it what it can hear. Called for every connection in every tick.</summary>
-    public void Step(Client client)
+    private void Step(Client client)
     {
         var chat = client.Chat;
         if (client.Player is not null)
-            chat.PresentTick = _world.Tick;
-        while (chat.Unsent?.Count > 0 && (_filters.IsReady(client) || _filters.HasWaited(client)))
+            chat.PresentTick = context.Tick;
+        while (chat.Unsent?.Count > 0 && (Filters.IsReady(client) || Filters.HasWaited(client)))
             Publish(client, chat.Speaker!, chat.Unsent.Dequeue());
-        _delivery.Step(client);
+        Delivery.Step(client);
         Announcements.Step(client);
-        _reports.Step(client);
+        Reports.Step(client);
     }
 
-    /// <summary>Takes over mutes and block lists.</summary>
-    public void Follow(DirectivesLoad load) => _filters.Follow(load);
-
-    public static void Welcomed(Client client)
+    private static void OnWelcomed(Client client)
     {
         client.Chat.Speaker = client.Player;
         client.Chat.RepeatsLeft = RepeatsMax;
         client.Chat.MayResume = true;
     }
 
-    public void OnMessage(Client client, ReadOnlySpan<byte> message)
+    private void OnMessage(Client client, ReadOnlySpan<byte> message)
     {
+        client.Player?.Attendance.ActiveTick = context.Tick;
         var chat = client.Chat;
         switch ((MessageKind)message[0])
         {
             case MessageKind.ChatResume when ChatResume.TryRead(message, out var resume):
-                _delivery.Resume(chat, resume);
+                Delivery.Resume(chat, resume);
                 break;
             case MessageKind.PlayerReport when PlayerReport.TryRead(message, out var report):
                 chat.Report = report;
@@ -98,7 +113,7 @@ internal sealed class ChatStage : IFrameReceiver
                 Accept(client, say);
                 break;
             case MessageKind.Say when !chat.IsNumbered && Say.TryRead(message, out var say):
-                var stream = BitConverter.ToUInt32(_world.Incarnation.ToByteArray()) + (uint)client.Connection;
+                var stream = BitConverter.ToUInt32(context.Incarnation.ToByteArray()) + (uint)client.Connection;
                 Accept(client, new NumberedSay(stream, ++chat.LinesNumbered, say.Text));
                 break;
         }
@@ -108,29 +123,29 @@ internal sealed class ChatStage : IFrameReceiver
     public void Tell(Player player, string text)
     {
         if (player.Client is { Welcomed: true } client)
-            _delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", PlayerText.Clean(text))));
+            Delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", PlayerText.Clean(text))));
     }
 
     /// <summary>Tells a player why another server has refused it, but not at each attempt.</summary>
     public void TellFull(Player player, bool isTeleport)
     {
-        if (player.Client is not { Chat: var chat } || _world.Tick < chat.FullNoticeTick)
+        if (player.Client is not { Chat: var chat } || context.Tick < chat.FullNoticeTick)
             return;
 
-        chat.FullNoticeTick = _world.Tick + TicksPerFullNotice;
+        chat.FullNoticeTick = context.Tick + TicksPerFullNotice;
         Tell(player, isTeleport ? DestinationFullNotice : WayFullNotice);
     }
 
     private void Accept(Client client, in NumberedSay say)
     {
         var chat = client.Chat;
-        if (chat.Speaker is null || _world.Tick - chat.PresentTick > LateTicksMax)
+        if (chat.Speaker is null || context.Tick - chat.PresentTick > LateTicksMax)
             return;
 
-        var saidUntil = Math.Max(chat.SaidUntilTick, _world.Tick) + TicksPerLine;
+        var saidUntil = Math.Max(chat.SaidUntilTick, context.Tick) + TicksPerLine;
         if (chat.RepeatsLeft > 0 && _history.Find(new ChatId(client.Id, say.Stream, say.Number)) is not null)
             chat.RepeatsLeft--;
-        else if (saidUntil - _world.Tick <= (chat.IsNumbered ? NumberedBurst : Burst) * TicksPerLine)
+        else if (saidUntil - context.Tick <= (chat.IsNumbered ? NumberedBurst : Burst) * TicksPerLine)
             chat.SaidUntilTick = saidUntil;
         else
             return;
@@ -145,15 +160,15 @@ internal sealed class ChatStage : IFrameReceiver
         {
             _forwarding.Send(known, speaker.Region.Id);
         }
-        else if (_filters.Of(speaker.Id) is not { IsMuted: false } and var filter)
+        else if (Filters.Of(speaker.Id) is not { IsMuted: false } and var filter)
         {
             var notice = filter is null ? UnavailableNotice : MutedNotice;
-            _delivery.Send(client, new NumberedLine(say.Stream, say.Number, new ChatLine(default, "", notice)));
+            Delivery.Send(client, new NumberedLine(say.Stream, say.Number, new ChatLine(default, "", notice)));
         }
         else
         {
             var said = new ChatLine(speaker.Id, speaker.Name, PlayerText.Clean(say.Text));
-            var line = new SpokenLine(new NumberedLine(say.Stream, say.Number, said), speaker.Place, _world.Tick);
+            var line = new SpokenLine(new NumberedLine(say.Stream, say.Number, said), speaker.Place, context.Tick);
             _history.Add(line);
             _forwarding.Send(line, speaker.Region.Id);
         }

@@ -1,7 +1,17 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
@@ -10,7 +20,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// next server. They are only in memory, so a crash loses them.
 /// When a listener has too many, those of the most talkative speakers go first.
 /// </summary>
-internal sealed class HeardLines(ServerWorld world) : IFrameReceiver
+internal sealed class HeardLines(TickContext context, PlayerRoster players) : IFrameReceiver
 {
     public const int LinesMax = 2048;
 
@@ -31,7 +41,7 @@ internal sealed class HeardLines(ServerWorld world) : IFrameReceiver
     private readonly Dictionary<PlayerId, int> _linesBySpeaker = [];
     private int _bytesOwed;
 
-    private long Now => world.TimeOfDay.ToUnixTimeMilliseconds();
+    private long Now => context.TimeOfDay.ToUnixTimeMilliseconds();
 
     public void Register(FrameRouter frames) => frames.On<HeardLineList>(OnHeardLineList);
 
@@ -78,7 +88,7 @@ internal sealed class HeardLines(ServerWorld world) : IFrameReceiver
         _bytesOwed = Math.Max(0, _bytesOwed - BytesPerTickMax);
         while (_bytesOwed < BytesPerTickMax && _unsent.TryDequeue(out var player))
             _bytesOwed += Send(player);
-        if (world.Tick % TicksPerSweep != 0)
+        if (context.Tick % TicksPerSweep != 0)
             return;
 
         foreach (var (player, listener) in _listeners)
@@ -90,11 +100,11 @@ internal sealed class HeardLines(ServerWorld world) : IFrameReceiver
 
     private int Send(PlayerId player)
     {
-        if (world.Players.ContainsKey(player) || _listeners.GetValueOrDefault(player) is not { Lines.Count: > 0, NextServer: { } server } ||
-            !world.Peers.ContainsKey(server))
+        if (players.Contains(player) || _listeners.GetValueOrDefault(player) is not { Lines.Count: > 0, NextServer: { } server } ||
+            !context.Peers.ContainsKey(server))
             return 0;
 
-        return world.Output.Send(server, new HeardLineList(player, Of(player)), Deadline.None);
+        return context.Output.Send(server, new HeardLineList(player, Of(player)), Deadline.None);
     }
 
     // Two servers may both have sent a line, at different times. Its id tells, unless it has none.

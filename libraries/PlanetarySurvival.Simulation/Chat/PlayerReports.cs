@@ -1,10 +1,21 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
 /// <summary>Adds the evidence to reports, and has them stored. The database enforces the daily limit and drops repetitions.</summary>
-internal sealed class PlayerReports(ServerWorld world, HeardLines heard)
+internal sealed class PlayerReports(TickContext context, HeardLines heard)
 {
     /// <summary>After an arrival, the lines from the previous server need this long at most, unless that server is in trouble.</summary>
     private const uint ArrivalTicks = 2 * ProtocolLimits.TickRate;
@@ -17,21 +28,21 @@ internal sealed class PlayerReports(ServerWorld world, HeardLines heard)
         var chat = client.Chat;
         if (chat.ArrivedTick is not { } arrived)
             chat.Report = null;
-        else if (chat.Report is { } report && world.Tick - arrived >= ArrivalTicks && world.Tick >= chat.NextReportTick)
+        else if (chat.Report is { } report && context.Tick - arrived >= ArrivalTicks && context.Tick >= chat.NextReportTick)
             Submit(client, report);
     }
 
     public void Answer(Client client, in ReportAnswer answer) =>
-        world.Output.CommitClient(client.Connection, answer.Write(world.Output.Reserve(ReportAnswer.Size)), Delivery.Reliable);
+        context.Output.CommitClient(client.Connection, answer.Write(context.Output.Reserve(ReportAnswer.Size)), Delivery.Reliable);
 
     private void Submit(Client client, in PlayerReport report)
     {
         client.Chat.Report = null;
-        client.Chat.NextReportTick = world.Tick + TicksPerReport;
+        client.Chat.NextReportTick = context.Tick + TicksPerReport;
         var cleaned = report with { Reason = PlayerText.Clean(report.Reason) };
         if (report.Player == client.Id)
             Answer(client, new ReportAnswer(report.Request, ReportOutcome.OwnPlayer));
         else
-            world.Output.Requests.Add(new StoreReport(client.Id, cleaned, heard.ForReport(client.Id, report.Player)));
+            context.Output.Requests.Add(new StoreReport(client.Id, cleaned, heard.ForReport(client.Id, report.Player)));
     }
 }

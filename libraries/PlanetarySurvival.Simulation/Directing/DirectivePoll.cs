@@ -1,20 +1,28 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Gameplay;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.Sessions;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Directing;
 
 /// <summary>Polls the database for <see cref="Directives"/>, and hands each kind to the stage that acts on it.</summary>
 internal sealed class DirectivePoll(
-    ServerWorld world, ClientSessions sessions, Access access, ChatStage chat, Teleports teleports, MachineNetworks networks,
+    TickContext context, OwnedRegions regions, PlayerRoster players, ClientSessions sessions, Access access, ChatFilters filters, Teleports teleports, MachineNetworks networks,
     StructureContents structures, GameStage game, Messages messages, DeadlineWatch deadlines, Subscriptions subscriptions)
 {
     private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
@@ -32,29 +40,29 @@ internal sealed class DirectivePoll(
 
     public void Step()
     {
-        if (_isInFlight || (world.Tick - _askedTick < TicksPerPoll && !access.HasNewOwner))
+        if (_isInFlight || (context.Tick - _askedTick < TicksPerPoll && !access.HasNewOwner))
             return;
 
-        _askedTick = world.Tick;
-        _askedAt = world.Now;
+        _askedTick = context.Tick;
+        _askedAt = context.Now;
         access.HasNewOwner = false;
         UpdateRequest();
         var page = deadlines.NextPage();
         _isInFlight = page is not null || _request is not { Players: [], Owners: [], Regions: [] };
         if (_isInFlight)
-            world.Output.Requests.Add(page is null ? _request : _request with { Deadlines = page });
+            context.Output.Requests.Add(page is null ? _request : _request with { Deadlines = page });
     }
 
     public void Loaded(DirectivesLoad load)
     {
         _isInFlight = false;
-        chat.Follow(load);
         teleports.Follow(load.Directives?.Teleports);
         if (load.Directives is not { } directives)
             return;
 
+        filters.Follow(load.Request.Players, directives.Muted, directives.Blocked);
         access.Loaded(load.Request.Owners, directives.Friends, _askedAt);
-        MailDelivery.Deliver(world, directives.Mail);
+        MailDelivery.Deliver(players, directives.Mail);
         subscriptions.Loaded(load.Request.Subscribed, directives.Copies, _askedAt);
         if (load.Request.Deadlines is not null)
             deadlines.Loaded(directives.DueCells);
@@ -69,13 +77,13 @@ internal sealed class DirectivePoll(
     private void UpdateRequest()
     {
         _players.Clear();
-        foreach (var player in world.Players.Keys)
+        foreach (var player in players.Ids)
             _players.Add(player);
         foreach (var player in sessions.Connected())
             _players.Add(player);
         foreach (var (player, _) in teleports.Finished)
             _players.Add(player);
-        var players = Shared(_players, _request.Players);
+        var polled = Shared(_players, _request.Players);
 
         _players.Clear();
         foreach (var owner in access.Owners)
@@ -83,19 +91,19 @@ internal sealed class DirectivePoll(
         var owners = Shared(_players, _request.Owners);
 
         _regions.Clear();
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (region.Entities.Count > 0)
                 _regions.Add(region.Id);
         }
 
-        var regions = Shared(_regions, _request.Regions);
+        var filled = Shared(_regions, _request.Regions);
 
         _rows.Clear();
         subscriptions.AddWanted(_rows);
         var rows = Shared(_rows, _request.Subscribed);
-        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions || rows != _request.Subscribed)
-            _request = new LoadDirectives(players, owners, regions) { Subscribed = rows };
+        if (polled != _request.Players || owners != _request.Owners || filled != _request.Regions || rows != _request.Subscribed)
+            _request = new LoadDirectives(polled, owners, filled) { Subscribed = rows };
     }
 
     private static IReadOnlyList<T> Shared<T>(HashSet<T> now, IReadOnlyList<T> last)
@@ -110,7 +118,7 @@ internal sealed class DirectivePoll(
     private void Remove(IReadOnlyList<ulong> ids)
     {
         var removed = (
-            from region in world.Regions
+            from region in regions
             where region.IsAuthoritative
             from id in ids.Distinct().Select(id => new BodyId(id))
             let part = networks.Of(region, id)

@@ -1,6 +1,6 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Messaging;
 

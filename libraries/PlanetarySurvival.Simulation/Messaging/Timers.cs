@@ -1,6 +1,8 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Messaging;

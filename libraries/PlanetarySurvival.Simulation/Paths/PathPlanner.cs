@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 
@@ -10,7 +11,7 @@ namespace PlanetarySurvival.Simulation.Paths;
 /// Runs a server's searches on a budget of nodes per tick. Short and long searches have a lane each, with half of the budget and what the
 /// other leaves, so a detour round a corner never waits for a hopeless search.
 /// </summary>
-internal sealed class PathPlanner(ServerWorld world, Footing footing)
+internal sealed class PathPlanner(TickContext context, Footing footing)
 {
     public const int NodesPerTick = 400;
 
@@ -28,9 +29,9 @@ internal sealed class PathPlanner(ServerWorld world, Footing footing)
         if (route.Search is not null)
             return;
 
-        if (world.Tick >= route.ShortSearchTick)
+        if (context.Tick >= route.ShortSearchTick)
             _short.Queue.Add(route, feet, route.ShortSearchTick);
-        if (route.WantsLongSearch && world.Tick >= route.LongSearchTick)
+        if (route.WantsLongSearch && context.Tick >= route.LongSearchTick)
             _long.Queue.Add(route, feet, route.LongSearchTick);
     }
 
@@ -72,7 +73,7 @@ internal sealed class PathPlanner(ServerWorld world, Footing footing)
         route.BeginSearch(lane.Search);
         if (footing.IsSealedBetween(feet, goal))
         {
-            route.Fail(world.Tick, retryTick: world.Tick + Route.RetryTicksAfter(nodes: 0));
+            route.Fail(context.Tick, retryTick: context.Tick + Route.RetryTicksAfter(nodes: 0));
         }
         else if (footing.Reaches(footing.Walk(feet, goal), goal))
         {
@@ -88,9 +89,9 @@ internal sealed class PathPlanner(ServerWorld world, Footing footing)
     // A walker that has failed already runs short searches of its own, which notice a nearby door sooner.
     private bool TryShare(Lane lane, Route route, DoubleVector feet, DoubleVector goal)
     {
-        if ((lane == _long || !route.HasFailed) && _long.Recent.Find(route, feet, goal, world.Tick) is { } ofLong)
+        if ((lane == _long || !route.HasFailed) && _long.Recent.Find(route, feet, goal, context.Tick) is { } ofLong)
             Conclude(_long, route, ofLong.Result, ofLong.Waypoint);
-        else if (lane == _short && _short.Recent.Find(route, feet, goal, world.Tick) is { } ofShort)
+        else if (lane == _short && _short.Recent.Find(route, feet, goal, context.Tick) is { } ofShort)
             Conclude(_short, route, ofShort.Result, ofShort.Waypoint);
         else
             return false;
@@ -99,13 +100,13 @@ internal sealed class PathPlanner(ServerWorld world, Footing footing)
 
     private void Advance(Lane lane, Route route)
     {
-        if (route.Search == lane.Search && !route.IsActive(world.Tick))
+        if (route.Search == lane.Search && !route.IsActive(context.Tick))
             route.DropSearch();
 
         if (route.Search != lane.Search)
             lane.Route = null;
         else if (lane.Search.Step() is not SearchState.Running and var state)
-            Conclude(lane, route, lane.Recent.Add(lane.Search, state, world.Tick), waypoint: 0);
+            Conclude(lane, route, lane.Recent.Add(lane.Search, state, context.Tick), waypoint: 0);
     }
 
     private void Conclude(Lane lane, Route route, SearchResult result, int waypoint)
@@ -117,19 +118,19 @@ internal sealed class PathPlanner(ServerWorld world, Footing footing)
         }
         else if (result.State == SearchState.OverLimit && lane == _short)
         {
-            route.Escalate(world.Tick);
+            route.Escalate(context.Tick);
         }
         else
         {
-            route.Fail(world.Tick, retryTick: result.UntilTick);
+            route.Fail(context.Tick, retryTick: result.UntilTick);
         }
     }
 
     private void Follow(Route route, ReadOnlySpan<Waypoint> path)
     {
-        route.Follow(path, world.Tick);
+        route.Follow(path, context.Tick);
         if (route.Blocks.Count > 0)
-            route.LookTick = world.Tick + TrustedTicks;
+            route.LookTick = context.Tick + TrustedTicks;
     }
 
     private sealed class Lane(Footing footing, int nodesMax)

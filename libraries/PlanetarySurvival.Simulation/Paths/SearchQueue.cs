@@ -1,4 +1,5 @@
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Paths;
@@ -12,7 +13,7 @@ internal sealed class SearchQueue
     private const double AreaMetres = 16;
     private const int Areas = 1024;
 
-    private readonly List<(Route Route, DoubleVector Feet, int Area, uint SinceTick)> _requests = new(RegionEntities.CountMax);
+    private readonly List<(Route Route, DoubleVector Feet, int Area, uint SinceTick)> _requests = new(SimulationOptions.EntitiesPerRegionMax);
     private readonly long[] _finishes = new long[Areas];
     private long _virtualTime;
     private int _area;

@@ -1,5 +1,5 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Paths;

@@ -1,11 +1,18 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Replication;
 
 /// <summary>Keeps every region of ours at its backup, and regions of others here as theirs.</summary>
-internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
+internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, GroundLedger terrain) : IFrameReceiver
 {
     /// <summary>A heartbeat's reply arrives within 2.7 s or never.</summary>
     private const uint MapAgeTicksMax = 3 * ProtocolLimits.TickRate;
@@ -30,6 +37,8 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 
     // By name, the incarnations of peers that announced their last tick. They can never be promoted.
     private readonly Dictionary<string, Guid> _stoppedPeers = new(StringComparer.Ordinal);
+
+    private readonly Func<OwnedRegion, ILogCopy> _beginCopy = region => new RegionCopy(region, terrain);
 
     // Acknowledgements of routine frames. They wait up to two ticks for this server's own states and ghosts, and share their message.
     private readonly Dictionary<RegionId, (string Peer, ulong Epoch, ulong Number)> _delayed = [];
@@ -75,8 +84,8 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
         List<Guid>? silent = null;
         foreach (var (id, replica) in _replicas)
         {
-            var isSilent = replica.Players.Count > 0 && world.Tick - replica.HeardTick > ProtocolLimits.TickRate / 2;
-            if (isSilent && world.Map.Region(id) is { Owner: not null } view && view.Epoch == replica.Epoch &&
+            var isSilent = replica.Players.Count > 0 && context.Tick - replica.HeardTick > ProtocolLimits.TickRate / 2;
+            if (isSilent && context.Map.Region(id) is { Owner: not null } view && view.Epoch == replica.Epoch &&
                 silent?.Contains(view.OwnerIncarnation) != true)
                 (silent ??= []).Add(view.OwnerIncarnation);
         }
@@ -91,7 +100,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
     {
         foreach (var (owner, incarnation) in _owners)
         {
-            if (world.Peers.GetValueOrDefault(owner) != incarnation)
+            if (context.Peers.GetValueOrDefault(owner) != incarnation)
                 return false;
         }
 
@@ -100,39 +109,39 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 
     // The owner may seal the log before the next replica has heard that it was named.
     private bool Expects(RegionId id, Replica replica) =>
-        world.Map.Region(id) is { Owner: { } owner } view && view.BackupIncarnation == world.Incarnation
-            ? replica.Sealed || world.Peers.GetValueOrDefault(owner) != view.OwnerIncarnation
+        context.Map.Region(id) is { Owner: { } owner } view && view.BackupIncarnation == context.Incarnation
+            ? replica.Sealed || context.Peers.GetValueOrDefault(owner) != view.OwnerIncarnation
             : replica.Sealed && IsNextReplica(id);
 
     /// <summary>Sends each region's log to the backup that the map names, as soon as the link to that very process is up.</summary>
     public void FollowMap()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
             FollowMap(region);
 
         _owners.Clear();
-        foreach (var view in world.Map.Regions)
+        foreach (var view in context.Map.Regions)
         {
-            if (view.Owner is not null && view.BackupIncarnation == world.Incarnation)
+            if (view.Owner is not null && view.BackupIncarnation == context.Incarnation)
                 _owners.Add((view.Owner, view.OwnerIncarnation));
         }
 
         // Discards the replicas that their owners no longer update.
         foreach (var (id, replica) in _replicas.ToArray())
         {
-            if (!IsAheadOfMap(replica) && !IsOurs(world.Map.Region(id)) && !IsNextReplica(id) && !MayBeNamedSoon(replica))
+            if (!IsAheadOfMap(replica) && !IsOurs(context.Map.Region(id)) && !IsNextReplica(id) && !MayBeNamedSoon(replica))
                 _replicas.Remove(id);
         }
 
         foreach (var (id, replica) in _growing.ToArray())
         {
-            if (!IsAheadOfMap(replica) && world.Map.Region(id)?.BackupIncarnation != world.Incarnation && !IsNextReplica(id))
+            if (!IsAheadOfMap(replica) && context.Map.Region(id)?.BackupIncarnation != context.Incarnation && !IsNextReplica(id))
                 _growing.Remove(id);
         }
 
         foreach (var (id, epoch) in _heirOf)
         {
-            if (world.Map.Epochs.Of(id) > epoch)
+            if (context.Map.Epochs.Of(id) > epoch)
                 _heirOf.Remove(id);
         }
     }
@@ -140,13 +149,13 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
     /// <summary>Where regions were divided or united, what is kept of the former ones becomes what there is of the new ones.</summary>
     public void ReshapeReplicas()
     {
-        foreach (var id in _replicas.Keys.Where(id => world.Map.Region(id) is null).ToArray())
+        foreach (var id in _replicas.Keys.Where(id => context.Map.Region(id) is null).ToArray())
         {
             var replica = _replicas[id];
             if (IsAheadOfMap(replica))
                 continue;
 
-            if (id.Level > 0 && world.Map.Region(id.Parent) is { } whole)
+            if (id.Level > 0 && context.Map.Region(id.Parent) is { } whole)
             {
                 var parts = Enumerable.Range(0, 8).Select(i => _replicas.GetValueOrDefault(whole.Region.Child(i))).OfType<Replica>().ToArray();
                 if (parts.Length == 8)
@@ -155,7 +164,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 
             for (var i = 0; i < 8 && id.Level < RegionId.LevelMax; i++)
             {
-                if (world.Map.Region(id.Child(i)) is { } part)
+                if (context.Map.Region(id.Child(i)) is { } part)
                     Reshape(part, [replica]);
             }
         }
@@ -170,7 +179,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
                 _delayed.Remove(region);
         }
 
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             FollowMap(region);
             foreach (var stream in region.Log.Streams)
@@ -197,7 +206,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 
     private void OnHeirNamed(string from, in HeirNamed frame)
     {
-        if (!world.IsCurrent(frame.Region, frame.Epoch))
+        if (!context.IsCurrent(frame.Region, frame.Epoch))
             return;
 
         if (frame.IsNamed)
@@ -209,9 +218,9 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
     /// <summary>A peer has run its last tick: regions go on without it, also while no coordinator records that.</summary>
     private void OnServerStopped(string from, in ServerStopped frame)
     {
-        _stoppedPeers[from] = world.Peers[from];
-        world.Regions.WakeAll();
-        foreach (var region in world.Regions)
+        _stoppedPeers[from] = context.Peers[from];
+        regions.WakeAll();
+        foreach (var region in regions)
             FollowMap(region);
     }
 
@@ -230,7 +239,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
         FlushDue(withPlayers: true, ref entityRoom);
         FlushDue(withPlayers: false, ref entityRoom);
         _backlog.Clear();
-        if (world.Tick % TicksPerState != 0)
+        if (context.Tick % TicksPerState != 0)
             return;
 
         foreach (var (region, (peer, epoch, number)) in _delayed)
@@ -241,7 +250,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
     public void FlushAwaited()
     {
         var entityRoom = RegionLog.CopyBytesPerTick;
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (region.Log.HasUnsent && region.KeepsPlayersWaiting)
                 Flush(region, backlogMax: 0, ref entityRoom);
@@ -250,12 +259,12 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 
     private void FlushDue(bool withPlayers, ref int entityRoom)
     {
-        foreach (var region in world.DueRegions)
+        foreach (var region in regions.Due)
         {
             if ((region.Players.Count > 0) != withPlayers)
                 continue;
 
-            if (region.IsAuthoritative && world.Tick % TicksPerState == 0)
+            if (region.IsAuthoritative && context.Tick % TicksPerState == 0)
                 LogStates(region);
 
             Flush(region, BacklogBytesMax, ref entityRoom);
@@ -265,12 +274,12 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
     private void Flush(OwnedRegion region, int backlogMax, ref int entityRoom)
     {
         // Without permission nothing may leave, and what did not leave must not count as sent. Nor may a region that is not all here yet be taken for whole.
-        if (region.Lease.HasEnded || !region.Lifecycle.IsLoaded || world.Now >= region.Lease.Deadline.Microseconds)
+        if (region.Lease.HasEnded || !region.Lifecycle.IsLoaded || context.Now >= region.Lease.Deadline.Microseconds)
             return;
 
-        var peer = (region.Log.NextReplica ?? region.Log.Replica)?.Replica.Server ?? world.Server;
+        var peer = (region.Log.NextReplica ?? region.Log.Replica)?.Replica.Server ?? context.Server;
         var queued = Math.Max(_backlog.GetValueOrDefault(peer), _backlog.GetValueOrDefault(region.Log.Replica?.Replica.Server ?? peer));
-        var sent = region.Log.Flush(region, world.Ground, world.Output, world.Tick, ref entityRoom, backlogMax - queued);
+        var sent = region.Log.Flush(region, _beginCopy, context.Output, context.Tick, ref entityRoom, backlogMax - queued);
         if (sent == 0)
             return;
 
@@ -281,7 +290,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
             return;
 
         foreach (var stream in region.Log.Streams)
-            world.Output.Send(stream.Replica.Server, new Hurry(), Deadline.None);
+            context.Output.Send(stream.Replica.Server, new Hurry(), Deadline.None);
     }
 
     /// <summary>Before a tick: how much a link has queued.</summary>
@@ -301,15 +310,15 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
     {
         var (reset, region, epoch, number, count) = frame;
         var reader = new WireReader(entries);
-        using var visit = world.Trail.Enter(region);
-        if (!world.IsCurrent(region, epoch))
+        using var visit = context.Trail.Enter(region);
+        if (!context.IsCurrent(region, epoch))
             return;
 
         var known = _replicas.GetValueOrDefault(region);
         if (known?.Epoch > epoch)
             return;
 
-        var replica = reset ? new Replica(region, epoch, world.Planet) : _growing.GetValueOrDefault(region) ?? known;
+        var replica = reset ? new Replica(region, epoch, context.Planet) : _growing.GetValueOrDefault(region) ?? known;
         if (replica?.Epoch != epoch || (!reset && replica.Number + count != number))
         {
             // Something was lost on the way. What is complete here stays until everything has come anew.
@@ -319,7 +328,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
         else if (!replica.TryApply(number, count, ref reader))
         {
             // One that failed half way is not kept: only one that holds everything may be promoted.
-            world.Output.Requests.Add(new ReplicaUnreadable(region, peer));
+            context.Output.Requests.Add(new ReplicaUnreadable(region, peer));
             _growing.Remove(region);
             if (replica == known)
                 _replicas.Remove(region);
@@ -328,10 +337,10 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
         {
             _growing.Remove(region);
             _replicas[region] = replica;
-            replica.HeardTick = world.Tick;
+            replica.HeardTick = context.Tick;
 
             // A server that is closing accepts no new migration: it may exit before the region arrives.
-            replica.IsSealAccepted = replica.Sealed && (replica.IsSealAccepted || world.StopPhase != StopPhase.Closing);
+            replica.IsSealAccepted = replica.Sealed && (replica.IsSealAccepted || context.StopPhase != StopPhase.Closing);
             if (replica.WasRoutine)
                 _delayed[region] = (peer, epoch, number);
             else if (replica.IsSealAccepted || !IsMigrating(replica))
@@ -345,12 +354,12 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 
     private void OnReplicaAnswer(string from, in ReplicaAnswer answer)
     {
-        if (world.Region(answer.Region) is not { } region || region.Epoch != answer.Epoch)
+        if (regions.Of(answer.Region) is not { } region || region.Epoch != answer.Epoch)
             return;
 
         foreach (var stream in region.Log.Streams)
         {
-            if (stream.Replica.Incarnation != world.Peers[from])
+            if (stream.Replica.Incarnation != context.Peers[from])
                 continue;
 
             if (answer.NeedsCopy)
@@ -368,26 +377,26 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
         if (_replicas.GetValueOrDefault(view.Region)?.Epoch >= epoch)
             return;
 
-        var isNext = view.Epoch == epoch + 1 && view.BackupSynced && view.BackupIncarnation == world.Incarnation;
-        if (isNext || (view.OwnerIncarnation == world.Incarnation && view.Epoch - epoch is 1 or 2))
-            Keep(Replica.Of(view.Region, settled, world.Planet));
+        var isNext = view.Epoch == epoch + 1 && view.BackupSynced && view.BackupIncarnation == context.Incarnation;
+        if (isNext || (view.OwnerIncarnation == context.Incarnation && view.Epoch - epoch is 1 or 2))
+            Keep(Replica.Of(view.Region, settled, context.Planet));
     }
 
     /// <summary>The region was made of others, and its owner's log came before the map that says so.</summary>
-    private bool IsAheadOfMap(Replica replica) => world.Map.Region(replica.Region) is null && world.Map.Epochs.Of(replica.Region) is > 0 and var epoch &&
+    private bool IsAheadOfMap(Replica replica) => context.Map.Region(replica.Region) is null && context.Map.Epochs.Of(replica.Region) is > 0 and var epoch &&
         epoch < replica.Epoch;
 
     private bool IsOurs(RegionView? view) =>
-        view is not null && (view.BackupIncarnation == world.Incarnation || view.OwnerIncarnation == world.Incarnation);
+        view is not null && (view.BackupIncarnation == context.Incarnation || view.OwnerIncarnation == context.Incarnation);
 
     /// <summary>
     /// The owner may have a newer map that names this server as its replica, and rely on its acknowledgements. Keeping an outdated copy is safe: the leader
     /// marks the region cold before this server could own it, so that copy is never promoted.
     /// </summary>
     private bool MayBeNamedSoon(Replica replica) =>
-        world.Tick - replica.HeardTick < MapAgeTicksMax && world.Map.Region(replica.Region)?.Epoch <= replica.Epoch;
+        context.Tick - replica.HeardTick < MapAgeTicksMax && context.Map.Region(replica.Region)?.Epoch <= replica.Epoch;
 
-    private bool IsNextReplica(RegionId id) => world.Map.Region(id) is { } view && world.Map.Advice.ChangeOf(view)?.Next?.Incarnation == world.Incarnation;
+    private bool IsNextReplica(RegionId id) => context.Map.Region(id) is { } view && context.Map.Advice.ChangeOf(view)?.Next?.Incarnation == context.Incarnation;
 
     private void FollowMap(OwnedRegion region)
     {
@@ -399,7 +408,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
             log.SendTo(view.BackupSynced || IsLinked(replica) ? replica : null);
 
         // The same holds for the next one, until the leader says that it will not name it (rule T8).
-        region.ReplicaChange = world.Map.Advice.ChangeOf(view);
+        region.ReplicaChange = context.Map.Advice.ChangeOf(view);
         var next = region.ReplicaChange?.Next == replica ? null : Running(region.ReplicaChange?.Next);
         if (log.NextReplica?.Replica != next)
             log.SendToNext(IsLinked(next) ? next : null);
@@ -407,7 +416,7 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
 
     private Heir? Running(Heir? peer) => peer is not null && _stoppedPeers.GetValueOrDefault(peer.Server) == peer.Incarnation ? null : peer;
 
-    private bool IsLinked(Heir? peer) => peer is not null && world.Peers.GetValueOrDefault(peer.Server) == peer.Incarnation;
+    private bool IsLinked(Heir? peer) => peer is not null && context.Peers.GetValueOrDefault(peer.Server) == peer.Incarnation;
 
     private void Answer(string peer, RegionId region, ulong epoch, ulong number, bool lost)
     {
@@ -420,6 +429,6 @@ internal sealed class BackupProtocol(ServerWorld world) : IFrameReceiver
                 _delayed.Remove(other);
         }
 
-        world.Output.Send(peer, new ReplicaAnswer(region, epoch, number, lost), Deadline.None);
+        context.Output.Send(peer, new ReplicaAnswer(region, epoch, number, lost), Deadline.None);
     }
 }

@@ -1,27 +1,36 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Chat;
-using PlanetarySurvival.Simulation.Edits;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Runs the game in each tick: it wakes entities, runs the systems that are due, moves walkers and delivers messages. It also runs actions.</summary>
 internal sealed class GameStage(
-    ServerWorld world, Surroundings surroundings, Messages messages, Access access, StructureContents contents, KnownStructures structures,
-    Subscriptions subscriptions, ChatFilters filters)
+    TickContext context, OwnedRegions regions, GroundLedger terrain, SolidStructures solids, PlayerRoster players, Surroundings surroundings, Messages messages, Access access, StructureContents contents, KnownStructures structures,
+    Subscriptions subscriptions, ChatFilters filters, IReadOnlySet<string> handlersOff)
 {
     /// <summary>The entities of a region that each tick checks for replaced components.</summary>
     private const int SweptRows = 32;
     private const uint TicksPerPlayerSweep = 15;
 
-    private readonly Wakefulness _wakefulness = new(world, surroundings);
-    private readonly Population _population = new(world, surroundings);
-    private readonly Walkers _walkers = new(world);
+    private readonly Wakefulness _wakefulness = new(context, regions, surroundings);
+    private readonly Population _population = new(context, regions, surroundings);
+    private readonly Walkers _walkers = new(context, terrain, solids);
     private readonly List<(OwnedRegion Region, BodyId Id, Handler System)> _due = [];
 
     /// <summary>Runs the handlers; null until the world runs a game.</summary>
@@ -30,8 +39,8 @@ internal sealed class GameStage(
     /// <summary>The world runs the game from now on.</summary>
     public void Activate(GameDefinition game, HandlerTimes? times, RecordedComponents recorded)
     {
-        world.Game = game;
-        messages.Transaction ??= new Transaction(world, game, surroundings, access, contents, structures)
+        context.Activate(game);
+        messages.Transaction ??= new Transaction(context, regions, terrain, solids, players, game, surroundings, access, contents, structures, handlersOff)
         {
             Times = times,
             RecordedComponents = recorded,
@@ -41,7 +50,7 @@ internal sealed class GameStage(
 
     public void Step()
     {
-        if (world.Game is not { } game)
+        if (context.Game is not { } game)
             return;
 
         Transaction!.Overruns.BeginTick();
@@ -50,14 +59,14 @@ internal sealed class GameStage(
         subscriptions.Step(game, Transaction);
         RunPlayerSystems(game);
         RunEntitySystems(game);
-        foreach (var region in world.DueRegions)
+        foreach (var region in regions.Due)
         {
             if (!region.IsAuthoritative)
                 continue;
 
             _walkers.Step(region);
             messages.Step(region);
-            Lifetimes.Step(region, world, Transaction);
+            Lifetimes.Step(region, context, Transaction);
             messages.Flush();
             if (game.Replacements.Length > 0)
                 Sweep(region, game);
@@ -82,13 +91,13 @@ internal sealed class GameStage(
     public Entity AsSeen(in Entity entity, Player by) => surroundings.AsSeen(entity, by);
 
     /// <summary>Whether a game action counts if the player reaches its target only where it saw it.</summary>
-    public bool IsJudgedAsSeen(in PlayerAction action, in Entity target) => world.Game?.ActionOf(action.Size) is { } handler &&
+    public bool IsJudgedAsSeen(in PlayerAction action, in Entity target) => context.Game?.ActionOf(action.Size) is { } handler &&
         (handler.IsAsSeen || (surroundings.TryFind(target.Id, out var found) && found.Type is { IsHoldable: true }));
 
     /// <summary>Runs the handler of a game action whose target the player reaches, now or where it saw it.</summary>
     public ActionRefusal Act(Player player, in PlayerAction action, in Entity target, bool reachesNow)
     {
-        if (world.Game?.ActionOf(action.Size) is not { } handler)
+        if (context.Game?.ActionOf(action.Size) is not { } handler)
             return ActionRefusal.Impossible;
 
         // After a failover, inputs can come before the new connection's hello.
@@ -126,8 +135,8 @@ internal sealed class GameStage(
             Place = place,
             RadiusMetres = kind is PlayerActionKind.Dig or PlayerActionKind.Fill ? action.Size / GroundEdits.SizesPerMetre : 0,
             Target = found.Region.IsNone ? default : found.Entity with { Metres = found.Entity.Place.DistanceMetres(player.Place) },
-            Item = item is { } id ? world.Content.FindItem(id)?.Name : null,
-            Structure = world.Content.FindStructure(kind == PlayerActionKind.Build ? action.Target : found.Item?.Number ?? 0)?.Name,
+            Item = item is { } id ? context.Content.FindItem(id)?.Name : null,
+            Structure = context.Content.FindStructure(kind == PlayerActionKind.Build ? action.Target : found.Item?.Number ?? 0)?.Name,
         };
     }
 
@@ -146,7 +155,7 @@ internal sealed class GameStage(
             messages.Flush();
     }
 
-    public bool Handles(PlayerEvent kind) => world.Game?.HandlersOf(kind).IsEmpty == false;
+    public bool Handles(PlayerEvent kind) => context.Game?.HandlersOf(kind).IsEmpty == false;
 
     /// <summary>Runs the handlers of a <see cref="PlayerEvent"/>, unless the game is teleporting the player.</summary>
     public ActionRefusal Raise(Player player, in Trigger trigger) =>
@@ -154,7 +163,7 @@ internal sealed class GameStage(
 
     private ActionRefusal Run(Player player, in Trigger trigger)
     {
-        var refusal = Transaction!.Run(player, world.Game!.HandlersOf(trigger.Event!.Value), trigger);
+        var refusal = Transaction!.Run(player, context.Game!.HandlersOf(trigger.Event!.Value), trigger);
         messages.Flush();
         return refusal;
     }
@@ -162,11 +171,11 @@ internal sealed class GameStage(
     // Clients and other handlers read components too, so the conversion does not wait for a handler of the entity itself.
     private void Sweep(OwnedRegion region, GameDefinition game)
     {
-        if (world.Tick % TicksPerPlayerSweep == 0)
+        if (context.Tick % TicksPerPlayerSweep == 0)
         {
             foreach (var player in region.Players)
             {
-                if (player.Transfer is null && Transaction!.Changes.AreDue(player.Game.Components, game.Players))
+                if (!player.HasTransfer && Transaction!.Changes.AreDue(player.Game.Components, game.Players))
                     Transaction!.Run(player, [Transaction.Nothing]);
             }
         }
@@ -184,11 +193,11 @@ internal sealed class GameStage(
 
     private void RunPlayerSystems(GameDefinition game)
     {
-        foreach (var player in world.Players.Values)
+        foreach (var player in players.All)
         {
             foreach (var system in game.Players.Systems)
             {
-                if (!IsDue(system, player.Id.Value) || player is not { IsInGame: true, Transfer: null, Region.IsAuthoritative: true })
+                if (!IsDue(system, player.Id.Value) || player is not { IsInGame: true, HasTransfer: false, Region.IsAuthoritative: true })
                     continue;
 
                 Transaction!.Run(player, [system]);
@@ -203,7 +212,7 @@ internal sealed class GameStage(
         _due.Clear();
         foreach (var (region, id, type) in _wakefulness.Bodies)
             ListDue(region, id, type);
-        foreach (var region in world.DueRegions)
+        foreach (var region in regions.Due)
         {
             foreach (var entity in region.Entities.Game.Awake)
                 ListDue(region, entity.Record.Body.Id, entity.Type ??= entity.Record.TypeIn(game));
@@ -229,5 +238,5 @@ internal sealed class GameStage(
     }
 
     // Entities take turns, so that all ticks cost the same.
-    private bool IsDue(Handler system, ulong id) => (world.Tick + (uint)id) % system.Ticks == 0;
+    private bool IsDue(Handler system, ulong id) => (context.Tick + (uint)id) % system.Ticks == 0;
 }

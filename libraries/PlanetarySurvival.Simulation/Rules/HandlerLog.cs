@@ -1,12 +1,26 @@
 using System.Text;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Reports what handlers log and throw, at a rate that the server's log can take.</summary>
-internal sealed class HandlerLog(ServerWorld world)
+internal sealed class HandlerLog(TickContext context)
 {
     public const int LinesPerSecondMax = 20;
     public const int CharactersMax = 500;
@@ -20,40 +34,40 @@ internal sealed class HandlerLog(ServerWorld world)
 
     public void Failed(string handler, EntityId self, Exception cause)
     {
-        var isRepeat = _failedTicks.TryGetValue(handler, out var tick) && world.Tick - tick < TicksPerFailure;
+        var isRepeat = _failedTicks.TryGetValue(handler, out var tick) && context.Tick - tick < TicksPerFailure;
         if (!isRepeat)
-            _failedTicks[handler] = world.Tick;
-        world.Output.Requests.Add(new HandlerFailed(handler, self, cause) { IsRepeat = isRepeat });
+            _failedTicks[handler] = context.Tick;
+        context.Output.Requests.Add(new HandlerFailed(handler, self, cause) { IsRepeat = isRepeat });
     }
 
     public void Waits(string handler, EntityId self, string condition)
     {
-        if (_waitedTicks.TryGetValue(handler, out var tick) && world.Tick - tick < TicksPerFailure)
+        if (_waitedTicks.TryGetValue(handler, out var tick) && context.Tick - tick < TicksPerFailure)
             return;
 
-        _waitedTicks[handler] = world.Tick;
-        world.Output.Requests.Add(new HandlerLogged(handler, self, $"The handler waits until {condition}."));
+        _waitedTicks[handler] = context.Tick;
+        context.Output.Requests.Add(new HandlerLogged(handler, self, $"The handler waits until {condition}."));
     }
 
     /// <summary>Like <see cref="Waits"/>, for a wait that is usually short. It is reported once it has recurred for ten seconds.</summary>
     public void KeepsWaiting(string handler, EntityId self, string condition)
     {
-        var first = _waits.TryGetValue(handler, out var wait) && world.Tick - wait.Last < TicksPerFailure ? wait.First : world.Tick;
-        _waits[handler] = (first, world.Tick);
-        if (world.Tick - first >= TicksPerFailure)
+        var first = _waits.TryGetValue(handler, out var wait) && context.Tick - wait.Last < TicksPerFailure ? wait.First : context.Tick;
+        _waits[handler] = (first, context.Tick);
+        if (context.Tick - first >= TicksPerFailure)
             Waits(handler, self, condition);
     }
 
     public void Write(string handler, EntityId self, string text)
     {
         var (second, lines) = _lines.GetValueOrDefault(handler);
-        var now = world.Tick / ProtocolLimits.TickRate;
+        var now = context.Tick / ProtocolLimits.TickRate;
         lines = second == now ? lines + 1 : 1;
         _lines[handler] = (now, lines);
         if (lines <= LinesPerSecondMax)
-            world.Output.Requests.Add(new HandlerLogged(handler, self, OneLine(text)));
+            context.Output.Requests.Add(new HandlerLogged(handler, self, OneLine(text)));
         else if (lines == LinesPerSecondMax + 1)
-            world.Output.Requests.Add(
+            context.Output.Requests.Add(
                 new HandlerLogged(handler, self, $"(more than {LinesPerSecondMax} lines in this second are left out)"));
     }
 
@@ -66,3 +80,19 @@ internal sealed class HandlerLog(ServerWorld world)
         return line.Append(text.Length > CharactersMax ? "…" : "").ToString();
     }
 }
+
+/// <summary>One of the game's handlers threw or exceeded a limit, and changed nothing.</summary>
+/// <param name="Handler">Its name.</param>
+/// <param name="Entity">What it ran on.</param>
+/// <param name="Cause">What it threw.</param>
+public sealed record HandlerFailed(string Handler, EntityId Entity, Exception Cause) : Happening
+{
+    /// <summary>Whether a failure of this handler was reported in the last ten seconds, so that this one only needs counting.</summary>
+    public bool IsRepeat { get; init; }
+}
+
+/// <summary>A handler of the game has written a line to the log.</summary>
+/// <param name="Handler">Its name.</param>
+/// <param name="Entity">What it ran on.</param>
+/// <param name="Text">One line, without control characters.</param>
+public sealed record HandlerLogged(string Handler, EntityId Entity, string Text) : Happening;

@@ -1,6 +1,20 @@
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -12,10 +26,10 @@ internal static class Lifetimes
     /// <summary>For each sweep, so that a region which opens after a month has no long tick.</summary>
     private const int RemovalsMax = 256;
 
-    public static void Step(OwnedRegion region, ServerWorld world, Transaction transaction)
+    public static void Step(OwnedRegion region, TickContext context, Transaction transaction)
     {
-        var (entities, now) = (region.Entities, world.RunningTime.ToUnixTimeSeconds());
-        if (world.Tick % TicksPerSweep != 0 || now < entities.NextExpiry)
+        var (entities, now) = (region.Entities, context.RunningTime.ToUnixTimeSeconds());
+        if (context.Tick % TicksPerSweep != 0 || now < entities.NextExpiry)
             return;
 
         var expired = default(List<EntityRecord>);
@@ -34,10 +48,10 @@ internal static class Lifetimes
         {
             var (id, isGoods) = (expired[i].Body.Id, !expired[i].IsOfGame);
             entities.TryGet(id, out var entity);
-            if (isGoods || (entity.TypeIn(world.Game!) is null && entity.Items(world.Content).IsEmpty))
+            if (isGoods || (entity.TypeIn(context.Game!) is null && entity.Items(context.Content).IsEmpty))
             {
                 entities.Remove(id);
-                Report(region, world, transaction, isGoods ? new() { Taken = entity.Items(world.Content) } : new() { Despawned = 1 });
+                Report(region, context, transaction, isGoods ? new() { Taken = entity.Items(context.Content) } : new() { Despawned = 1 });
             }
             else if (!transaction.TryExpire(region, entity))
             {
@@ -46,15 +60,18 @@ internal static class Lifetimes
             }
 
             if (!isGoods)
-                world.Output.Requests.Add(new Expired(entity.TypeIn(world.Game!)?.Name ?? $"#{entity.Type}", 1, IsItem: false));
+                context.Output.Requests.Add(new Expired(entity.TypeIn(context.Game!)?.Name ?? $"#{entity.Type}", 1, IsItem: false));
         }
     }
 
     /// <summary>Accounts for what has expired without a handler.</summary>
-    public static void Report(OwnedRegion region, ServerWorld world, Transaction transaction, in GameEffects effects)
+    public static void Report(OwnedRegion region, TickContext context, Transaction transaction, in GameEffects effects)
     {
         transaction.Committed?.Invoke(region, effects);
         foreach (var (item, units) in effects.Taken)
-            world.Output.Requests.Add(new Expired(world.Content.FindItem(item)?.Name ?? $"#{item.Number}", units, IsItem: true));
+            context.Output.Requests.Add(new Expired(context.Content.FindItem(item)?.Name ?? $"#{item.Number}", units, IsItem: true));
     }
 }
+
+/// <summary>So many units of an item, or entities of a type, have reached the end of their lifetime.</summary>
+public sealed record Expired(string Name, uint Count, bool IsItem) : Happening;

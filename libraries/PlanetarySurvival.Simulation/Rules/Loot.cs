@@ -1,13 +1,23 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Puts down the items of handlers. What finds no room becomes <see cref="OwedItems"/>, and appears later.</summary>
-internal sealed class Loot(ServerWorld world)
+internal sealed class Loot(TickContext context)
 {
     /// <summary>Of a large amount, only so many item drops lie at its place at a time.</summary>
     private const int PileMax = 4;
@@ -35,14 +45,14 @@ internal sealed class Loot(ServerWorld world)
     public void Step(OwnedRegion region, Transaction transaction)
     {
         const int period = ProtocolLimits.TickRate;
-        for (var row = (int)(world.Tick % period); row < region.Bodiless.Owed.Count; row += period)
+        for (var row = (int)(context.Tick % period); row < region.Bodiless.Owed.Count; row += period)
         {
             var owed = region.Bodiless.Owed.All[row];
             var items = owed.Pile;
-            if (items.ExpiresAt <= world.RunningTime.ToUnixTimeSeconds())
+            if (items.ExpiresAt <= context.RunningTime.ToUnixTimeSeconds())
             {
                 region.Bodiless.Remove(owed.Id);
-                Lifetimes.Report(region, world, transaction, new GameEffects { Taken = owed.Items });
+                Lifetimes.Report(region, context, transaction, new GameEffects { Taken = owed.Items });
             }
             else if (region.Entities.DropCount < DropShares.LootMax(items.ExpiresAt) && PileAt(region, items, owed.Place) < PileMax &&
                 TryDropSome(region, ref items, owed.Place))
@@ -92,9 +102,9 @@ internal sealed class Loot(ServerWorld world)
 
     private bool TryDropSome(OwnedRegion region, ref Pile items, WorldPosition place)
     {
-        var units = Math.Min(items.Units, Ruins.UnitsPerDrop(items.Item, world.Content));
-        var drop = EntityRecord.AtRest(region.NextBody(), items.Item, units, place, world.Content).ExpiringAt(items.ExpiresAt);
-        if (!region.Entities.TryAddLoot(drop, world.Options))
+        var units = Math.Min(items.Units, Ruins.UnitsPerDrop(items.Item, context.Content));
+        var drop = EntityRecord.AtRest(region.NextBody(), items.Item, units, place, context.Content).ExpiringAt(items.ExpiresAt);
+        if (!region.Entities.TryAddLoot(drop, context.Options))
             return false;
 
         items = items with { Units = items.Units - units };

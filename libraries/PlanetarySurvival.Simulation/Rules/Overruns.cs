@@ -1,11 +1,24 @@
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>An endless handler costs its whole budget each time. This keeps a thousand such runs from adding up to a hung tick.</summary>
-internal sealed class Overruns(ServerWorld world)
+internal sealed class Overruns(TickContext context)
 {
     private const int PerTickMax = 2;
     private const uint RestTicks = 10 * ProtocolLimits.TickRate;
@@ -16,12 +29,12 @@ internal sealed class Overruns(ServerWorld world)
     public void BeginTick()
     {
         _inThisTick.Clear();
-        if (world.Tick % ProtocolLimits.TickRate != 0)
+        if (context.Tick % ProtocolLimits.TickRate != 0)
             return;
 
         foreach (var (key, until) in _restsUntil)
         {
-            if (world.Tick >= until)
+            if (context.Tick >= until)
                 _restsUntil.Remove(key);
         }
     }
@@ -34,6 +47,6 @@ internal sealed class Overruns(ServerWorld world)
     {
         _inThisTick[handler.Name] = _inThisTick.GetValueOrDefault(handler.Name) + 1;
         if (handler.Ticks > 0 || trigger.IsMessage)
-            _restsUntil[(handler.Name, self, trigger.Sender)] = world.Tick + RestTicks;
+            _restsUntil[(handler.Name, self, trigger.Sender)] = context.Tick + RestTicks;
     }
 }

@@ -1,8 +1,19 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -11,7 +22,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Runs the game's rules of population for the cells around players (rule G9). A cell belongs to the region around its centre, which logs
 /// the visit in one frame with what the handler creates.
 /// </summary>
-internal sealed class Population(ServerWorld world, Surroundings surroundings)
+internal sealed class Population(TickContext context, OwnedRegions regions, Surroundings surroundings)
 {
     /// <summary>Less than the edge of any cell, so that none is stepped over.</summary>
     private const double StepMetres = 40;
@@ -42,7 +53,7 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
             return;
 
         // A round ends before the next begins, so a fast traveller cannot keep others waiting.
-        if (_near.Count == 0 && world.Tick >= _roundTick)
+        if (_near.Count == 0 && context.Tick >= _roundTick)
             BeginRound();
         for (var work = 0; work < WorkMax && _near.TryPeek(out var next);)
         {
@@ -64,14 +75,14 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
 
     private void BeginRound()
     {
-        _roundTick = world.Tick + TicksPerRound;
+        _roundTick = context.Tick + TicksPerRound;
         _homes.Clear();
         _listed.Clear();
         if (_known.Count > KnownMax)
             _known.Clear();
         foreach (var (key, tick) in _retryTicks)
         {
-            if (world.Tick >= tick)
+            if (context.Tick >= tick)
                 _retryTicks.Remove(key);
         }
 
@@ -105,7 +116,7 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
     // False if nothing is left to do for the cell in this round.
     private bool TryRunOne(in Cell cell, ReadOnlySpan<Handler> rules, Messages messages)
     {
-        if (world.RegionAround(RegionId.At(cell.Centre, RegionId.LevelMax)) is not { IsAuthoritative: true } region)
+        if (regions.Around(RegionId.At(cell.Centre, RegionId.LevelMax)) is not { IsAuthoritative: true } region)
             return false;
 
         foreach (var rule in rules)
@@ -117,7 +128,7 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
             var trigger = new Trigger { Event = PlayerEvent.FirstVisit, Cell = cell };
             var refusal = messages.Transaction!.Run(region, EntityRecord.Bodiless(visits.Id, visits.Place), [rule], trigger);
             if (refusal != ActionRefusal.None)
-                _retryTicks[(cell.Id, rule.Number)] = world.Tick + (refusal == ActionRefusal.TooSoon ? 0 : RetryTicks);
+                _retryTicks[(cell.Id, rule.Number)] = context.Tick + (refusal == ActionRefusal.TooSoon ? 0 : RetryTicks);
             else
                 region.Bodiless.Put(visits);
             messages.Flush();
@@ -127,17 +138,17 @@ internal sealed class Population(ServerWorld world, Surroundings surroundings)
         return false;
     }
 
-    private CellId IdAt(DoubleVector place) => CellId.At(place, world.Planet.RadiusMetres);
+    private CellId IdAt(DoubleVector place) => CellId.At(place, context.Planet.RadiusMetres);
 
     private Cell Locate(CellId id)
     {
-        var middle = id.Direction(0.5, 0.5) * world.Planet.RadiusMetres;
+        var middle = id.Direction(0.5, 0.5) * context.Planet.RadiusMetres;
         return new Cell
         {
             Id = id,
-            Centre = world.Planet.Surface(WorldPosition.FromMetres(middle.X, middle.Y, middle.Z)),
-            HasSpawnPoint = world.Options.SpawnPositions().DefaultIfEmpty(WorldPosition.FromMetres(0, world.Planet.RadiusMetres, 0))
-                .Any(point => IdAt(DoubleVector.From(point).NormalizedOr(new(0, 1, 0)) * world.Planet.RadiusMetres) == id),
+            Centre = context.Planet.Surface(WorldPosition.FromMetres(middle.X, middle.Y, middle.Z)),
+            HasSpawnPoint = context.Options.SpawnPositions().DefaultIfEmpty(WorldPosition.FromMetres(0, context.Planet.RadiusMetres, 0))
+                .Any(point => IdAt(DoubleVector.From(point).NormalizedOr(new(0, 1, 0)) * context.Planet.RadiusMetres) == id),
         };
     }
 }

@@ -1,9 +1,23 @@
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Space;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -16,19 +30,19 @@ internal static class Rays
     /// With <paramref name="seenBy"/>, players and moving entities are where that player saw them. The hit has their present state.
     /// </summary>
     public static GameRayHit? Cast(
-        ServerWorld world, Surroundings surroundings, in Entity self, in GameRay ray, double metres, Player? seenBy)
+        GroundLedger terrain, SolidStructures solids, Surroundings surroundings, in Entity self, in GameRay ray, double metres, Player? seenBy)
     {
         var from = DoubleVector.From(ray.From);
         var way = DoubleVector.From(ray.Direction).NormalizedOr(default);
         var hit = default(Entity?);
-        if (GroundQueries.TryRaycast(world.Field, ray.From, new GroundRayQuestion(default, way.ToSingle(), (float)metres), out var ground))
+        if (GroundQueries.TryRaycast(terrain.Field, ray.From, new GroundRayQuestion(default, way.ToSingle(), (float)metres), out var ground))
         {
             metres = ground.DistanceMetres;
             hit = default(Entity);
         }
 
         var except = new BodyId(self.Id.IsPlayer ? 0 : self.Id.Value);
-        if (world.Structures.FirstAlong(from, from + way * metres, except) is var (id, share))
+        if (solids.FirstAlong(from, from + way * metres, except) is var (id, share))
         {
             metres *= share;
             hit = surroundings.TryFind(id, out var structure) ? structure.Entity : new Entity { Id = id };

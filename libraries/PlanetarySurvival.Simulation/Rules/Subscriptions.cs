@@ -1,7 +1,19 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -9,7 +21,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Gives players copies of the named entities that they subscribe to (rule G10). A server polls their saved rows, so an entity keeps no
 /// list of subscribers, costs the same with one or a million, and can be read while its region is inactive.
 /// </summary>
-internal sealed class Subscriptions(ServerWorld world)
+internal sealed class Subscriptions(TickContext context, OwnedRegions regions, PlayerRoster players)
 {
     /// <summary>Handlers wait rather than decide by an older copy.</summary>
     private const long ValidMicroseconds = 10_000_000;
@@ -28,9 +40,9 @@ internal sealed class Subscriptions(ServerWorld world)
     /// <summary>Adds the rows that the next poll is to read.</summary>
     public void AddWanted(HashSet<(RegionId Cell, ulong Id)> rows)
     {
-        foreach (var field in world.Game?.Subscriptions ?? [])
+        foreach (var field in context.Game?.Subscriptions ?? [])
         {
-            foreach (var player in world.Players.Values)
+            foreach (var player in players.All)
             {
                 if (AddressOf(player, field) is { Id.IsNone: false } address)
                     rows.Add((RegionId.At(address.Place, RegionId.LevelMax), address.Id.Value));
@@ -61,13 +73,13 @@ internal sealed class Subscriptions(ServerWorld world)
         if (game.Subscriptions.Length == 0)
             return;
 
-        foreach (var player in world.Players.Values)
+        foreach (var player in players.All)
         {
-            if ((world.Tick + (uint)player.Id.Value) % TicksPerCheck != 0 || player is not { Transfer: null, Region.IsAuthoritative: true })
+            if ((context.Tick + (uint)player.Id.Value) % TicksPerCheck != 0 || player is not { HasTransfer: false, Region.IsAuthoritative: true })
                 continue;
 
-            if (player.Subscriptions.Length == 0)
-                player.Subscriptions = Array.ConvertAll(game.Subscriptions, _ => new Subscription());
+            while (player.Subscriptions.Count < game.Subscriptions.Length)
+                player.Subscriptions.Add(new Subscription());
             for (var i = 0; i < game.Subscriptions.Length; i++)
                 Follow(player, player.Subscriptions[i], AddressOf(player, game.Subscriptions[i]).Id, game, transaction);
         }
@@ -75,7 +87,7 @@ internal sealed class Subscriptions(ServerWorld world)
 
     private void Follow(Player player, Subscription subscription, EntityId id, GameDefinition game, Transaction transaction)
     {
-        var isRecent = _copies.TryGetValue(id, out var copy) && world.Now - copy.LoadedAt <= ValidMicroseconds;
+        var isRecent = _copies.TryGetValue(id, out var copy) && context.Now - copy.LoadedAt <= ValidMicroseconds;
         if (isRecent && subscription.Id == id && subscription.LoadedAt == copy.LoadedAt)
             return;
 
@@ -89,7 +101,7 @@ internal sealed class Subscriptions(ServerWorld world)
         var components = type is null ? default : copy.Entity!.Value.Components;
         if (type is { Replacements.Length: > 0 } && transaction.Changes.AreDue(components.Bytes, type))
         {
-            world.Destinations.Want(copy.Entity!.Value.Body.Place, player.Region);
+            regions.Destinations.Want(copy.Entity!.Value.Body.Place, player.Region);
             return;
         }
 

@@ -1,14 +1,25 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Borders;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Finds players and entities for the game's handlers, whether they are in this server's regions or copies from beyond a border.</summary>
-internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, EntityCopies copies, LagCompensation past)
+internal sealed class Surroundings(TickContext context, OwnedRegions regions, PlayerRoster players, GhostExchange ghosts, EntityCopies copies, LagCompensation past)
 {
     public const int Corners = 8;
 
@@ -24,7 +35,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
     {
         get
         {
-            if (_playersTick != world.Tick)
+            if (_playersTick != context.Tick)
                 ListPlayers();
             return _players;
         }
@@ -36,9 +47,9 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
     /// </summary>
     public List<(Entity Entity, EntityType Type)> EntitiesAround(WorldPosition place)
     {
-        if (_entitiesTick != world.Tick)
+        if (_entitiesTick != context.Tick)
             BeginEntities();
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (region.Id.DistanceMetres(place) <= GameContext.RangeMetresMax + BodyWorld.MarginMetres && _listed.Add(region.Id))
                 List(region.Entities);
@@ -69,7 +80,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
             if (copies.IsComplete(Corner(place, metres, i), region.Id))
                 continue;
 
-            world.Destinations.Want(Corner(place, metres, i), region);
+            regions.Destinations.Want(Corner(place, metres, i), region);
             areKnown = false;
         }
 
@@ -91,10 +102,10 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
 
     private bool TryFind(PlayerId id, out Found found)
     {
-        if (world.Players.TryGetValue(id, out var player) && !player.HasLeft)
-            found = new Found(Of(id, player.Place), player.Region.Id, world.Game?.Players, player.Game.Components);
+        if (players.Find(id) is { } player && !player.HasLeft)
+            found = new Found(Of(id, player.Place), player.Region.Id, context.Game?.Players, player.Game.Components);
         else if (ghosts.TryGet(id, out var ghost))
-            found = new Found(Of(id, ghost.Place), ghost.Region, world.Game?.Players, ghosts.Components.Of(id));
+            found = new Found(Of(id, ghost.Place), ghost.Region, context.Game?.Players, ghosts.Components.Of(id));
         else
             found = default;
         return !found.Region.IsNone;
@@ -104,26 +115,26 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
     public bool TryFind(BodyId id, out Found found)
     {
         var (newest, holder) = copies.TryGet(id, out var copy) ? (copy.Entity, copy.Region) : default;
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (region.Entities.TryGet(id, out var own) && own.HasBody && (holder.IsNone || own.Revision >= newest.Revision))
                 (newest, holder) = (own, region.Id);
         }
 
         _found = newest.Components;
-        found = new Found(Of(newest), holder, world.Game is { } game ? newest.TypeIn(game) : null, _found.Bytes)
+        found = new Found(Of(newest), holder, context.Game is { } game ? newest.TypeIn(game) : null, _found.Bytes)
         {
             Item = !holder.IsNone && newest.Motion == EntityMotion.None ? newest.Item : null,
-            IsAsleep = newest.IsOutsidePhysics && world.Region(holder)?.Entities.Game is { } all && all.Find(id)?.Row >= all.AwakeCount,
+            IsAsleep = newest.IsOutsidePhysics && regions.Of(holder)?.Entities.Game is { } all && all.Find(id)?.Row >= all.AwakeCount,
         };
         return !holder.IsNone;
     }
 
     private void ListPlayers()
     {
-        _playersTick = world.Tick;
+        _playersTick = context.Tick;
         _players.Clear();
-        foreach (var player in world.Players.Values)
+        foreach (var player in players.All)
         {
             if (player.IsInGame)
                 _players.Add(Of(player.Id, player.Place));
@@ -131,14 +142,14 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
 
         foreach (var ghost in ghosts.Ghosts)
         {
-            if (ghosts.Components.IsInGame(ghost.Id) && !world.Hosts(ghost.Id))
+            if (ghosts.Components.IsInGame(ghost.Id) && !players.Hosts(ghost.Id))
                 _players.Add(Of(ghost.Id, ghost.Place));
         }
     }
 
     private void BeginEntities()
     {
-        _entitiesTick = world.Tick;
+        _entitiesTick = context.Tick;
         _entities.Clear();
         _listed.Clear();
         foreach (var copy in copies.Copies)
@@ -153,7 +164,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
 
     private void List(in EntityRecord entity)
     {
-        if (entity.TypeIn(world.Game!) is { } type)
+        if (entity.TypeIn(context.Game!) is { } type)
             _entities.Add((Of(entity), type));
     }
 }

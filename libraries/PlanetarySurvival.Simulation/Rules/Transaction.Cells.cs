@@ -1,7 +1,19 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Queries;
 
@@ -26,7 +38,7 @@ internal sealed partial class Transaction
     public override Ground? GroundAt(WorldPosition place)
     {
         Count(CallsPerSearch);
-        var natural = world.Planet.Surface(place);
+        var natural = context.Planet.Surface(place);
         if (natural.DistanceMetres(_self.Place) > RangeMetresMax + PitMetresMax)
             return null;
 
@@ -36,18 +48,18 @@ internal sealed partial class Transaction
 
         // From above all filled terrain that is in range.
         var height = Math.Max(0.5, _self.Place.MetresFromCentre + RangeMetresMax - natural.MetresFromCentre);
-        if (!GroundQueries.TryFloor(world.Field, Vertical.Above(natural, height), height + PitMetresMax, out var floor) ||
+        if (!GroundQueries.TryFloor(terrain.Field, Vertical.Above(natural, height), height + PitMetresMax, out var floor) ||
             floor.DistanceMetres(_self.Place) > RangeMetresMax)
             return null;
 
-        var material = GroundQueries.MaterialAt(world.Field, Vertical.Above(floor, -ChunkId.VoxelMetres / 2));
-        return new Ground(floor, floor.MetresFromCentre - world.Planet.WaterMetres, material);
+        var material = GroundQueries.MaterialAt(terrain.Field, Vertical.Above(floor, -ChunkId.VoxelMetres / 2));
+        return new Ground(floor, floor.MetresFromCentre - context.Planet.WaterMetres, material);
     }
 
     private ulong RandomOfCell()
     {
         var cell = (ulong)_last!.Number << 56 | (ulong)Cell.Id.Face << 48 | (ulong)Cell.Id.Column << 24 | (uint)Cell.Id.Row;
-        return BodyIds.Mix(world.Planet.Seed, cell, ++_cellRandomCount).Value;
+        return BodyIds.Mix(context.Planet.Seed, cell, ++_cellRandomCount).Value;
     }
 
     // Population leaves half of a region's room to what happens later.

@@ -1,11 +1,20 @@
 using System.Numerics;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
@@ -46,7 +55,7 @@ internal sealed partial class Transaction
     public override void RenewLifetime()
     {
         Require(_type?.Lifetime is not null, nameof(RenewLifetime), "a type that is declared with ExpiresAfter");
-        _components.SetExpiry(Expiry.After(_type!.Lifetime, world.RunningTime));
+        _components.SetExpiry(Expiry.After(_type!.Lifetime, context.RunningTime));
     }
 
     public override void Linger(TimeSpan time)
@@ -69,7 +78,7 @@ internal sealed partial class Transaction
     public override void Teleport(WorldPosition place)
     {
         Require(_player is not null || IsFree, nameof(Teleport), "a player or a static, rigid or walking entity");
-        if (place.MetresFromCentre < 1 || place.MetresFromCentre > world.Planet.RadiusMetres + 1000)
+        if (place.MetresFromCentre < 1 || place.MetresFromCentre > context.Planet.RadiusMetres + 1000)
             throw new ArgumentOutOfRangeException(
                 nameof(place), $"{place} is the planet's centre, or more than 1000 m above its mean surface.");
 
@@ -79,7 +88,7 @@ internal sealed partial class Transaction
             Send(Order(MessagePurpose.Move, _self, new PlaceOrder(place).Write(stackalloc byte[PlaceOrder.Bytes]), default), "a teleport");
     }
 
-    public override void Respawn() => _destination = new Teleport(0, world.Options.SpawnPlace(world.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
+    public override void Respawn() => _destination = new Teleport(0, context.Options.SpawnPlace(context.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
 
     public override void Jump() => _entity = _entity with { Gait = Walker(nameof(Jump)) with { Jumps = true } };
 
@@ -129,13 +138,13 @@ internal sealed partial class Transaction
             return default;
 
         var centre = DoubleVector.From(kind.Motion == EntityMotion.Walking ? Vertical.Above(place, 1) : place);
-        if (!HasRoom(room, place) || world.Structures.ClosedRoomAround(centre, DoubleVector.From(Middle)) is not null)
+        if (!HasRoom(room, place) || solids.ClosedRoomAround(centre, DoubleVector.From(Middle)) is not null)
             return default;
 
         Span<byte> block = stackalloc byte[ComponentBlock.EntityBytesMax];
         var length = 0;
         ComponentBlock.TrySet(block, ref length, component?.Number ?? 0, value);
-        Expiry.TrySet(block, ref length, Expiry.After(kind.Lifetime, world.RunningTime));
+        Expiry.TrySet(block, ref length, Expiry.After(kind.Lifetime, context.RunningTime));
         _created.Add(EntityRecord.Spawned(_region.NextBody(), kind, place) with { Components = new EntityComponents(block[..length]) });
         _effects.Spawned++;
         return _created[^1].Body.Id;
@@ -144,7 +153,7 @@ internal sealed partial class Transaction
     private WorldPosition LootPlace()
     {
         var above = _self.IsUpright ? Middle : Vertical.Above(Middle, _entity.Body.Shape.HalfY + 0.5);
-        return Ruins.IsWayClear(Middle, above, world, _entity.Body.Id) ? above : Middle;
+        return Ruins.IsWayClear(Middle, above, solids, _entity.Body.Id) ? above : Middle;
     }
 
     private bool HasRoom(int room, WorldPosition place) => _created.Count < EffectsMax

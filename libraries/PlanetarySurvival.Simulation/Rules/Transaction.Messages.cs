@@ -1,8 +1,19 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -13,7 +24,7 @@ internal sealed partial class Transaction
 
     public override EntityAddress SenderAddress => _trigger.Message?.From ?? default;
 
-    private long PostedExpiry => world.RunningMilliseconds + Message.PostedMilliseconds;
+    private long PostedExpiry => context.RunningMilliseconds + Message.PostedMilliseconds;
 
     /// <summary>
     /// In the handler of an undelivered message: its sender, if that is a named entity and so has no ground to put items on.
@@ -36,7 +47,7 @@ internal sealed partial class Transaction
         var from = items.Units > 0 ? NamedSender ?? _self : _self;
         var (purpose, expiry) = at is not null ? (MessagePurpose.FromTimer, 0)
             : isPosted || isRefund ? (MessagePurpose.Posted, PostedExpiry)
-            : (MessagePurpose.Near, world.RunningMilliseconds + Message.NearMilliseconds);
+            : (MessagePurpose.Near, context.RunningMilliseconds + Message.NearMilliseconds);
         var sent = new Message(_region.NextBody(), purpose, message.Number, address, from, expiry)
         {
             Place = _self.Place,
@@ -110,7 +121,7 @@ internal sealed partial class Transaction
             return null;
 
         var leaves = message.Travels && !_region.Id.Contains(message.To.Place);
-        var target = leaves ? world.Map.RegionAt(message.To.Place)?.Region ?? RegionId.At(message.To.Place) : default;
+        var target = leaves ? context.Map.RegionAt(message.To.Place)?.Region ?? RegionId.At(message.To.Place) : default;
         var outgoing = messages.CountOutgoing(_region.Id, _self.Id, target);
         if (leaves && outgoing.ToTarget > 0 && outgoing.ToTarget >= room)
             return $"the destination, region {target},";

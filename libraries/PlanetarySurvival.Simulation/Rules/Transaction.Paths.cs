@@ -1,7 +1,19 @@
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
 
@@ -22,7 +34,7 @@ internal sealed partial class Transaction
         var goal = DoubleVector.From(place);
         _walk = (goal, metresPerSecond);
         var route = _region.Entities.Game.Find(_entity.Body.Id)?.Route;
-        return route?.StatusFor(DoubleVector.From(_self.Place), goal, world.Tick) ?? PathStatus.Searching;
+        return route?.StatusFor(DoubleVector.From(_self.Place), goal, context.Tick) ?? PathStatus.Searching;
     }
 
     public override void WalkTowards(WorldPosition place, double metresPerSecond)
@@ -53,7 +65,7 @@ internal sealed partial class Transaction
     private void CommitWalk(GameEntity? walker)
     {
         if (_walk is ({ } goal, var metresPerSecond) && walker is not null)
-            (walker.Route ??= new Route()).Order(goal, metresPerSecond, world.Tick);
+            (walker.Route ??= new Route()).Order(goal, metresPerSecond, context.Tick);
         else if (_walk is not null)
             walker?.Route?.End();
     }

@@ -1,10 +1,20 @@
 using System.Numerics;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Queries;
@@ -45,7 +55,7 @@ internal sealed partial class Transaction
         else if (!_region.TryGetResident(id, out var entity))
         {
             // An entity and a player change together only within one region. The client repeats the action there.
-            _player!.DrawnTo = found.Region == _region.Id ? default : found.Region;
+            _player!.Crossing.DrawnTo = found.Region == _region.Id ? default : found.Region;
             Refuse(ActionRefusal.Elsewhere);
         }
         else
@@ -53,7 +63,7 @@ internal sealed partial class Transaction
             var components = entity.Components;
             Hold(held, new HeldEntity(id, entity.Type, entity.Revision + 1, components.Bytes));
             _grabbed = id;
-            _player!.Visit();
+            _player!.Crossing.Visit();
         }
     }
 
@@ -64,7 +74,7 @@ internal sealed partial class Transaction
             throw new ArgumentOutOfRangeException(nameof(metresPerSecond), $"The velocity must be finite, but is {metresPerSecond}.");
 
         var place = HandOf(hand).From;
-        if (!Ruins.IsWayClear(Middle, place, world) || GroundQueries.Depth(world.Field, place, default) > 0)
+        if (!Ruins.IsWayClear(Middle, place, solids) || GroundQueries.Depth(terrain.Field, place, default) > 0)
             place = Middle;
         if (held.IsEmpty || Game.TypeOf(held.Type) is not { } type)
             Refuse(ActionRefusal.NotCarried);
@@ -135,7 +145,7 @@ internal sealed partial class Transaction
     // Its lifetime begins again, because it does not expire in a hand.
     private void Release(HandState held, EntityType type, WorldPosition place, Vector3 velocity)
     {
-        held.Components.SetExpiry(Expiry.After(type.Lifetime, world.RunningTime));
+        held.Components.SetExpiry(Expiry.After(type.Lifetime, context.RunningTime));
         held.Components.Close(ComponentBlock.EntityBytesMax);
         var entity = EntityRecord.Of(new HeldEntity(held.Id, held.Type, held.Revision + 1, held.Components.Block), type, place);
         _created.Add(entity with { Body = entity.Body with { Velocity = velocity } });

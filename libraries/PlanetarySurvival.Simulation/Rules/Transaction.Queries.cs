@@ -1,9 +1,20 @@
 using System.Numerics;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Space;
@@ -17,7 +28,7 @@ internal sealed partial class Transaction
     private const int CallsPerSearch = 20;
     private const double GroundSearchMetres = 20;
 
-    private readonly DoubleVector[] _spawnPoints = [.. world.Options.SpawnPositions().DefaultIfEmpty().Select(DirectionOf)];
+    private readonly DoubleVector[] _spawnPoints = [.. context.Options.SpawnPositions().DefaultIfEmpty().Select(DirectionOf)];
 
     // The results of all of a handler's calls of Near. When it is full, they stay in it and a larger one takes its place.
     private Entity[] _found = new Entity[4 * NearMax];
@@ -30,13 +41,13 @@ internal sealed partial class Transaction
 
     public override Entity Target => _trigger.Target;
 
-    public override long Now => world.Date.ToUnixTimeMilliseconds();
+    public override long Now => context.Date.ToUnixTimeMilliseconds();
 
     public override Vector3 Velocity => _player?.Body.Velocity ?? _entity.Body.Velocity;
 
     public override bool IsOnGround => ((_player?.Body.Flags ?? _entity.Gait.Flags) & BodyFlags.OnGround) != 0;
 
-    public override double WaterDepthMetres => Math.Max(0, world.Planet.WaterMetres - _self.Place.MetresFromCentre);
+    public override double WaterDepthMetres => Math.Max(0, context.Planet.WaterMetres - _self.Place.MetresFromCentre);
 
     internal override ReadOnlySpan<byte> Payload => _payload.AsSpan(0, _payloadLength);
 
@@ -92,8 +103,8 @@ internal sealed partial class Transaction
         var metres = from.DistanceMetres(to);
         var except = _entity.Structure is not null ? _entity.Body.Id : new BodyId(other.Id.IsPlayer ? 0 : other.Id.Value);
         return metres <= RangeMetresMax &&
-            !GroundQueries.TryRaycast(world.Field, from, new GroundRayQuestion(default, to.RelativeTo(from), (float)metres), out _) &&
-            !world.Structures.IsBetween(DoubleVector.From(from), DoubleVector.From(to), except, wallsOnly: false);
+            !GroundQueries.TryRaycast(terrain.Field, from, new GroundRayQuestion(default, to.RelativeTo(from), (float)metres), out _) &&
+            !solids.IsBetween(DoubleVector.From(from), DoubleVector.From(to), except, wallsOnly: false);
 
         static WorldPosition EyesOf(Entity entity) => entity.IsUpright ? Vertical.Above(entity.Place, 1.2) : entity.Place;
     }
@@ -104,7 +115,7 @@ internal sealed partial class Transaction
         var nearest = double.MaxValue;
         foreach (var point in _spawnPoints)
             nearest = Math.Min(nearest, (point - DirectionOf(place)).Length);
-        return nearest * world.Planet.RadiusMetres;
+        return nearest * context.Planet.RadiusMetres;
     }
 
     public override WorldPosition? GroundAround(double metres)
@@ -113,8 +124,8 @@ internal sealed partial class Transaction
         var frame = new SurfaceFrame(DoubleVector.From(_self.Place));
         var (sine, cosine) = Angle.SineCosine((ushort)Random(ushort.MaxValue + 1));
         var place = WorldPosition.From(_self.Place, ((frame.Forward * cosine + frame.Right * sine) * metres).ToSingle());
-        return GroundQueries.TryFloor(world.Field, place, GroundSearchMetres, out var floor) && floor.MetresFromCentre > world.Planet.WaterMetres &&
-            floor.DistanceMetres(_self.Place) <= RangeMetresMax && !world.Structures.IsOccupied(floor) ? floor : null;
+        return GroundQueries.TryFloor(terrain.Field, place, GroundSearchMetres, out var floor) && floor.MetresFromCentre > context.Planet.WaterMetres &&
+            floor.DistanceMetres(_self.Place) <= RangeMetresMax && !solids.IsOccupied(floor) ? floor : null;
     }
 
     public override int Random(int count)
@@ -219,7 +230,7 @@ internal sealed partial class Transaction
 
         var end = WorldPosition.From(ray.From, (DoubleVector.From(ray.Direction).NormalizedOr(default) * metres).ToSingle());
         CountRange(Math.Max(ray.From.DistanceMetres(_self.Place), end.DistanceMetres(_self.Place)));
-        return Rays.Cast(world, surroundings, _self, ray, metres, seenBy);
+        return Rays.Cast(terrain, solids, surroundings, _self, ray, metres, seenBy);
     }
 
     private static DoubleVector DirectionOf(WorldPosition place) => DoubleVector.From(place).NormalizedOr(new DoubleVector(0, 1, 0));

@@ -1,9 +1,19 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Queries;
@@ -104,7 +114,7 @@ internal sealed partial class Transaction
 
         // The order goes to the region of the structure's centre.
         var yaw = (ushort)(long)Math.Round(degrees % 360 / 360 * 65536);
-        var foot = GroundQueries.TryFloor(world.Field, place, BuildRules.FloorMetresMax, out var floor) ? floor : place;
+        var foot = GroundQueries.TryFloor(terrain.Field, place, BuildRules.FloorMetresMax, out var floor) ? floor : place;
         var site = new Entity { Place = BuildRules.Standing(kind, default, foot, yaw).Place };
         Order(MessagePurpose.Build, site, new StructureOrder(kind.Item.Number, owner, yaw, foot), price, reply);
         return true;

@@ -1,9 +1,21 @@
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -12,8 +24,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// they become durable together. One object serves all handlers in turn.
 /// </summary>
 internal sealed partial class Transaction(
-    ServerWorld world, GameDefinition game, Surroundings surroundings, Access access, StructureContents contents,
-    KnownStructures structures)
+    TickContext context, OwnedRegions regions, GroundLedger terrain, SolidStructures solids, PlayerRoster players, GameDefinition game, Surroundings surroundings, Access access, StructureContents contents,
+    KnownStructures structures, IReadOnlySet<string> handlersOff)
     : GameContext(game)
 {
     /// <summary>For a transaction that only moves items or upgrades components.</summary>
@@ -22,7 +34,7 @@ internal sealed partial class Transaction(
     private static readonly Handler Upgrade = new(nameof(GameBuilder.Replaces), static c => ((Transaction)c).UpgradeComponents());
     private static readonly Handler DespawnOnly = new(nameof(EntityType.ExpiresAfter), static c => ((Transaction)c)._effects.Despawned = 1);
 
-    private readonly HandlerLog _log = new(world);
+    private readonly HandlerLog _log = new(context);
     private readonly ComponentScratch _components = new();
     private readonly byte[] _payload = new byte[Layout.ComponentBytesMax];
     private readonly List<EntityRecord> _created = [];
@@ -47,15 +59,15 @@ internal sealed partial class Transaction(
     /// <summary>The messages of committed handlers. <see cref="Messages"/> delivers or logs them before the tick ends.</summary>
     public Queue<(OwnedRegion Region, Message Message)> Outbox { get; } = new();
 
-    public Overruns Overruns => field ??= new(world);
+    public Overruns Overruns => field ??= new(context);
 
-    public Loot Loot => field ??= new(world);
+    public Loot Loot => field ??= new(context);
 
     /// <summary>See <see cref="ComponentChanges"/>.</summary>
     public RecordedComponents RecordedComponents { get; init; }
 
     public ComponentChanges Changes => field =
-        ReferenceEquals(field?.Builds, world.Builds) ? field : new ComponentChanges(Game, world.Builds, RecordedComponents);
+        ReferenceEquals(field?.Builds, context.Builds) ? field : new ComponentChanges(Game, context.Builds, RecordedComponents);
 
     /// <summary>Null if nothing is timed.</summary>
     public HandlerTimes? Times { get; init; }
@@ -76,10 +88,10 @@ internal sealed partial class Transaction(
     public ActionRefusal Run(Player player, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
     {
         HasFailed = false;
-        if (world.HeldPlayers.Contains(player.Id))
+        if (players.IsHeld(player.Id))
             return ActionRefusal.TooSoon;
 
-        using var visit = world.Trail.Enter(player.Region.Id, player.Id);
+        using var visit = context.Trail.Enter(player.Region.Id, player.Id);
         _region = player.Region;
         _player = player;
         _entity = default;
@@ -93,7 +105,7 @@ internal sealed partial class Transaction(
     public ActionRefusal Run(
         OwnedRegion region, in EntityRecord entity, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
     {
-        using var visit = world.Trail.Enter(region.Id, entity: entity.Body.Id);
+        using var visit = context.Trail.Enter(region.Id, entity: entity.Body.Id);
         _region = region;
         _player = null;
         _entity = entity;
@@ -263,7 +275,7 @@ internal sealed partial class Transaction(
         Running = handler.Name;
 
         // Switching off a BeforeAction or OnRemoved handler must not block the action or the removal.
-        if (world.HandlersOff.Count > 0 && world.HandlersOff.Contains(handler.Name))
+        if (handlersOff.Count > 0 && handlersOff.Contains(handler.Name))
         {
             HasFailed = handler.PlayerEvent is not (PlayerEvent.BeforeAction or PlayerEvent.Removed);
             _refusal = HasFailed ? ActionRefusal.Impossible : _refusal;
@@ -335,7 +347,7 @@ internal sealed partial class Transaction(
         if (_dropsInventory)
             PutDownItems(player);
         if (_lingerTicks > 0)
-            player.Attendance.ExposedUntilTick = world.Tick + _lingerTicks;
+            player.Expose(_lingerTicks);
 
         var isExchange = hasEffects || (_hasItems && _items != player.Items);
         if (!isExchange && _destination is null && _components.Block.SequenceEqual(player.Game.Components))
@@ -352,9 +364,9 @@ internal sealed partial class Transaction(
 
     private void PutDownItems(Player player)
     {
-        foreach (var drop in Ruins.Above(player.Place, OwnItems, _region.NextBody, world))
+        foreach (var drop in Ruins.Above(player.Place, OwnItems, _region.NextBody, context, solids))
         {
-            if (_region.Entities.TryAddLoot(drop.ExpiringAt(world.LootExpiry) with { DroppedBy = player.Id }, world.Options))
+            if (_region.Entities.TryAddLoot(drop.ExpiringAt(context.LootExpiry) with { DroppedBy = player.Id }, context.Options))
                 _items[drop.Item] -= drop.Units;
         }
     }
@@ -384,7 +396,7 @@ internal sealed partial class Transaction(
         }
 
         if (_entity.IsPassable != before.IsPassable)
-            world.WakeNear(_entity.Body.Place, Structure.MetresMax);
+            regions.WakeNear(_entity.Body.Place, Structure.MetresMax);
     }
 
     private void AwaitReplacement(Layout component)

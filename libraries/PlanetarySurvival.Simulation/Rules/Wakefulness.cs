@@ -1,7 +1,19 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -9,7 +21,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// <summary>
 /// Wakes the game's entities that a player could see, and lets the others sleep. Sleeping ones run no systems, do not move and are sent to nobody.
 /// </summary>
-internal sealed class Wakefulness(ServerWorld world, Surroundings surroundings)
+internal sealed class Wakefulness(TickContext context, OwnedRegions regions, Surroundings surroundings)
 {
     /// <summary>A little beyond the range of snapshots.</summary>
     private const int WakeMetres = 160;
@@ -27,14 +39,14 @@ internal sealed class Wakefulness(ServerWorld world, Surroundings surroundings)
     // After a login or a failover, entities are there in the player's first snapshot.
     public void Step(GameDefinition game)
     {
-        var (players, isDue) = (surroundings.Players, world.Tick % TicksPerCheck == 0);
+        var (players, isDue) = (surroundings.Players, context.Tick % TicksPerCheck == 0);
         var hasNewPlayer = players.Count > _players;
         _players = players.Count;
         if (!isDue && !hasNewPlayer)
             return;
 
         Bodies.Clear();
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (!region.IsAuthoritative)
                 continue;

@@ -1,14 +1,28 @@
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Moves the walkers that are awake.</summary>
-internal sealed class Walkers(ServerWorld world)
+internal sealed class Walkers(TickContext context, GroundLedger terrain, SolidStructures solids)
 {
     /// <summary>Motion is logged five times a second, so a crash sets a running walker back by 1.4 m at most.</summary>
     private const uint TicksPerLog = 18;
@@ -19,7 +33,7 @@ internal sealed class Walkers(ServerWorld world)
     /// <summary>How far beyond the hysteresis a walker gets while no neighbour takes it over.</summary>
     private const double WallMetres = 4;
 
-    private readonly Footing _footing = new(world.Field, world.Structures);
+    private readonly Footing _footing = new(terrain.Field, solids);
 
     // Its buffers take 2 MB, so a server has none until a walker has a goal.
     private PathPlanner? _planner;
@@ -32,8 +46,8 @@ internal sealed class Walkers(ServerWorld world)
             if (entity is not { Record.Motion: EntityMotion.Walking, IsFrozen: false, Type: not null })
                 continue;
 
-            var phase = world.Tick + (uint)entity.Record.Body.Id.Value;
-            var route = entity.Route?.IsActive(world.Tick) == true ? entity.Route : null;
+            var phase = context.Tick + (uint)entity.Record.Body.Id.Value;
+            var route = entity.Route?.IsActive(context.Tick) == true ? entity.Route : null;
             if (route is not null)
                 Steer(entity, route);
 
@@ -51,14 +65,14 @@ internal sealed class Walkers(ServerWorld world)
     private void Steer(GameEntity entity, Route route)
     {
         ref var record = ref entity.Record;
-        if (Steering.IsDue(route, world.Tick))
+        if (Steering.IsDue(route, context.Tick))
         {
             var (body, gait) = (record.Body, record.Gait);
-            new Steering(_footing, route, world.Tick).Steer(ref body, ref gait);
+            new Steering(_footing, route, context.Tick).Steer(ref body, ref gait);
             record = record with { Body = body, Gait = gait };
         }
 
-        _planner ??= new PathPlanner(world, _footing);
+        _planner ??= new PathPlanner(context, _footing);
         if (route.WantsSearch && Steering.HasFooting(record.Gait))
             _planner.Offer(route, new DoubleVector(record.Body.X, record.Body.Y, record.Body.Z));
     }
@@ -71,7 +85,7 @@ internal sealed class Walkers(ServerWorld world)
 
         var body = before;
         gait = gait with { Forward = route?.Forward ?? gait.Forward };
-        Walking.Step(ref body, ref gait, world.Field, world.Structures);
+        Walking.Step(ref body, ref gait, terrain.Field, solids);
         gait = gait with { Forward = entity.Record.Gait.Forward };
         if (body.IsAsleep && before.IsAsleep && gait == entity.Record.Gait)
             return;

@@ -1,8 +1,15 @@
 using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Snapshots;
 
@@ -10,7 +17,7 @@ namespace PlanetarySurvival.Simulation.Snapshots;
 /// The snapshots of one tick. Building one reads the finished scene and its player, and changes only that client's view, so workers can
 /// build them in any order. The tick then takes them in the order in which they were added.
 /// </summary>
-internal sealed class SnapshotBatch(ServerWorld world, Scene scene)
+internal sealed class SnapshotBatch(TickContext context, Scene scene)
 {
     /// <summary>Fewer snapshots take less time than waking the workers does.</summary>
     private const int SharedCountMin = 64;
@@ -84,12 +91,12 @@ internal sealed class SnapshotBatch(ServerWorld world, Scene scene)
     private int Build(in Entry entry, SceneEncoder encoder, Span<byte> buffer)
     {
         var (player, client, region) = (entry.Player, entry.Player.Client!, entry.Player.Region);
-        var view = client.View ??= new ClientView();
-        if (view.IsLookDue(scene, player.Id, client.IsInCrowd))
+        var view = client.Feed.View ??= new ClientView();
+        if (view.IsLookDue(scene, player.Id, client.Feed.IsInCrowd))
             view.Look(encoder, ViewerOf(player, client), entry.Share);
 
         var own = new Snapshot(
-            world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.SafeInput, player.Body, player.Inventory,
+            context.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.SafeInput, player.Body, player.Inventory,
             player.Progress)
         {
             TeleportCount = (client.Extensions & ProtocolExtensions.Teleports) > 0 ? player.TeleportCount : null,
@@ -100,7 +107,7 @@ internal sealed class SnapshotBatch(ServerWorld world, Scene scene)
     private static Viewer ViewerOf(Player player, Client client) => Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with
     {
         KnowsGame = client.KnowsGame,
-        IsInCrowd = client.IsInCrowd,
+        IsInCrowd = client.Feed.IsInCrowd,
         HasFarTier = (client.Extensions & ProtocolExtensions.FarTier) > 0,
     };
 

@@ -1,13 +1,19 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Snapshots;
 
 /// <summary>
 /// Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as its link bears.
 /// </summary>
-internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
+internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, PlayerRoster players, SceneCollector collector)
 {
     private const uint TicksPerComponents = 3;
 
@@ -18,9 +24,12 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
     private const int LimitedTicksMax = ProtocolLimits.TickRate / 3;
 
     private readonly Scene _scene = collector.Scene;
-    private readonly SnapshotBatch _batch = new(world, collector.Scene);
+    private readonly SnapshotBatch _batch = new(context, collector.Scene);
 
     public ISnapshotWorkers? Workers { get; set; }
+
+    /// <summary>Each hello of a client begins a new feed.</summary>
+    public void BeginComponents(Client client) => client.Feed.Components = new ComponentFeed(context.Tick);
 
     public void Step(bool hasClients)
     {
@@ -35,21 +44,21 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
 
     private void SelectDue()
     {
-        foreach (var region in world.DueRegions)
+        foreach (var region in regions.Due)
         {
             if (!region.IsAuthoritative)
                 continue;
 
             foreach (var player in region.Players)
             {
-                if (player is not { IsVisible: true, HasLeft: false, Client: { Welcomed: true } client })
+                if (player is not { IsShown: true, Client: { Welcomed: true } client })
                     continue;
 
-                var budget = GroundStage.BudgetLeft(client, world.Options.SnapshotBytesPerSecondMax);
+                var budget = GroundStage.BudgetLeft(client, context.Options.SnapshotBytesPerSecondMax);
                 var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
 
                 // The clients take turns, so that all ticks cost the same.
-                if ((world.Tick + client.Connection) % share.Interval == 0 && !world.HeldPlayers.Contains(player.Id))
+                if ((context.Tick + client.Connection) % share.Interval == 0 && !players.IsHeld(player.Id))
                     _batch.Add(player, share);
             }
         }
@@ -58,30 +67,30 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
     private void Send(int index)
     {
         var (player, share) = _batch[index];
-        using var visit = world.Trail.Enter(player.Region.Id, player.Id);
+        using var visit = context.Trail.Enter(player.Region.Id, player.Id);
         var client = player.Client!;
-        var length = _batch.Take(index, world.Output.Reserve(ProtocolLimits.DatagramBytesMax));
-        world.Output.CommitSnapshot(client.Connection, length, player.Region.Lease.Deadline);
-        client.IsInCrowd = client.View!.PlayersInRange >= world.Options.HalfRatePlayers * (client.IsInCrowd ? 0.9 : 1);
-        if (world.Game is not null && (world.Tick + client.Connection) / share.Interval % TicksPerComponents == 0)
-            client.Components?.Step(world, player, _scene, collector.Components);
-        if (share.IsLinkLimited && (client.View.IsStretched || share.Interval > IntervalOf(client)))
-            client.LimitedTicks += (uint)share.Interval;
-        if (world.Tick >= client.StatusTick && (client.Extensions & ProtocolExtensions.ServerStatus) > 0)
+        var length = _batch.Take(index, context.Output.Reserve(ProtocolLimits.DatagramBytesMax));
+        context.Output.CommitSnapshot(client.Connection, length, player.Region.Lease.Deadline);
+        client.Feed.IsInCrowd = client.Feed.View!.PlayersInRange >= context.Options.HalfRatePlayers * (client.Feed.IsInCrowd ? 0.9 : 1);
+        if (context.Game is not null && (context.Tick + client.Connection) / share.Interval % TicksPerComponents == 0)
+            client.Feed.Components?.Step(context, player, _scene, collector.Components);
+        if (share.IsLinkLimited && (client.Feed.View!.IsStretched || share.Interval > IntervalOf(client)))
+            client.Feed.LimitedTicks += (uint)share.Interval;
+        if (context.Tick >= client.Feed.StatusTick && (client.Extensions & ProtocolExtensions.ServerStatus) > 0)
             SendStatus(client);
     }
 
-    private int IntervalOf(Client client) => client.IsInCrowd ? Math.Max(world.SnapshotInterval, 2) : world.SnapshotInterval;
+    private int IntervalOf(Client client) => client.Feed.IsInCrowd ? Math.Max(context.SnapshotInterval, 2) : context.SnapshotInterval;
 
     private void SendStatus(Client client)
     {
-        var ticks = world.Tick < ProtocolLimits.TickRate ? ProtocolLimits.TickRate : world.TickTimes.CountSince(world.Now - 1_000_000);
+        var ticks = context.Tick < ProtocolLimits.TickRate ? ProtocolLimits.TickRate : context.TickTimes.CountSince(context.Now - 1_000_000);
         ticks = ticks < TicksPerSecondMin ? ticks : ProtocolLimits.TickRate;
-        var status = new ServerStatus((byte)ticks, (byte)(ticks / world.SnapshotInterval), client.LimitedTicks > LimitedTicksMax);
-        if (status != client.Status)
-            world.Output.CommitClient(client.Connection, status.Write(world.Output.Reserve(ServerStatus.Size)), Delivery.Reliable);
-        client.Status = status;
-        client.LimitedTicks = 0;
-        client.StatusTick = world.Tick + ProtocolLimits.TickRate;
+        var status = new ServerStatus((byte)ticks, (byte)(ticks / context.SnapshotInterval), client.Feed.LimitedTicks > LimitedTicksMax);
+        if (status != client.Feed.Status)
+            context.Output.CommitClient(client.Connection, status.Write(context.Output.Reserve(ServerStatus.Size)), Delivery.Reliable);
+        client.Feed.Status = status;
+        client.Feed.LimitedTicks = 0;
+        client.Feed.StatusTick = context.Tick + ProtocolLimits.TickRate;
     }
 }

@@ -1,12 +1,21 @@
 using System.Numerics;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Status;
 
 /// <summary>Lists once a second what is in the overlap zones: the parts of this server's regions that are close to another server's.</summary>
-internal sealed class BoundarySurvey(ServerWorld world)
+internal sealed class BoundarySurvey(TickContext context, OwnedRegions regions)
 {
     /// <summary>For all regions together, players first. A copy of the list stays off the large object heap.</summary>
     public const int EntitiesMax = 2048;
@@ -22,13 +31,13 @@ internal sealed class BoundarySurvey(ServerWorld world)
 
     public void Step()
     {
-        if (world.Tick < _dueTick)
+        if (context.Tick < _dueTick)
             return;
 
-        (_dueTick, IsTruncated) = (world.Tick + ProtocolLimits.TickRate, false);
+        (_dueTick, IsTruncated) = (context.Tick + ProtocolLimits.TickRate, false);
         Neighbours.Clear();
         Entities.Clear();
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             foreach (var border in region.Borders)
             {
@@ -43,7 +52,7 @@ internal sealed class BoundarySurvey(ServerWorld world)
             }
         }
 
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             for (var row = 0; row < region.Entities.BodyCount && region.Borders.Length > 0 && !IsTruncated; row++)
             {

@@ -1,18 +1,23 @@
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Sessions;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Status;
 
 /// <summary>Makes the <see cref="SimulationStatus"/> that the rest of the process reads.</summary>
 internal sealed class StatusBoard(
-    ServerWorld world, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations,
-    TransferRelay relay, TransferLinks links, DeadlineWatch deadlines)
+    TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations,
+    TransferRelay relay, TransferLinks links, DeadlineWatch deadlines, DatabaseWatch database, RegionLoading loading)
 {
     /// <summary>A region is wanted while something is within so many metres of it: a little more than the border zone.</summary>
     private const int WantedMetres = RegionId.BorderZoneMetres + 50;
@@ -22,8 +27,8 @@ internal sealed class StatusBoard(
     /// <summary>A region stays active for a timer that is due within this time.</summary>
     private static readonly TimeSpan TimerWantsFor = TimeSpan.FromSeconds(30);
 
-    private readonly Reachability _reachability = new(world);
-    private readonly BoundarySurvey _boundaries = new(world);
+    private readonly Reachability _reachability = new(context, regions);
+    private readonly BoundarySurvey _boundaries = new(context, regions);
     private readonly StatusExchange _exchange = new();
 
     /// <summary>For any thread.</summary>
@@ -38,7 +43,7 @@ internal sealed class StatusBoard(
     /// <summary>Publishes at intervals, and at once when others should hurry.</summary>
     public void Step()
     {
-        if (world.Tick % TicksPerStatus == 0 || (ExpectsRegion() && !IsRegionExpected))
+        if (context.Tick % TicksPerStatus == 0 || (ExpectsRegion() && !IsRegionExpected))
             Publish();
     }
 
@@ -46,11 +51,11 @@ internal sealed class StatusBoard(
     {
         var draft = _exchange.Begin();
         var (pagedOut, awaiting) = (0, 0);
-        var soon = (world.Date + TimerWantsFor).ToUnixTimeMilliseconds();
+        var soon = (context.Date + TimerWantsFor).ToUnixTimeMilliseconds();
         RosterFingerprint = 0;
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
-            var players = 0;
+            var playing = 0;
             if (region.Lifecycle.Closure is { } closure)
                 RosterFingerprint += BodyIds.Mix(region.Id.Packed, 1, (ulong)closure.Reason).Value;
             pagedOut += region.Paging.PagedOut.Count;
@@ -59,7 +64,7 @@ internal sealed class StatusBoard(
                 RosterFingerprint += BodyIds.Mix(player.Id.Value, 0, 0).Value;
                 if (sessions.IsPlaying(player))
                 {
-                    players++;
+                    playing++;
                     draft.Playing.Add(player.Id);
                 }
 
@@ -74,14 +79,14 @@ internal sealed class StatusBoard(
                 if (region.Paging.PagedOut.IsNear(player.Place))
                     awaiting++;
                 Want(player.Place, draft.Wanted);
-                if (player.Teleport is { } teleport)
+                if (player.Crossing.Teleport is { } teleport)
                     Want(teleport.Place, draft.Wanted);
             }
 
             if (!region.Lease.HasEnded)
             {
                 var synced = region.Durability.HasInSyncReplica || region.Log.Replica is { IsCaughtUp: true } ? region.Log.Backup : default;
-                draft.Regions.Add(new RegionStatus(region.Id, region.Epoch, region.IsAuthoritative, region.Lease.WasGranted, players, synced)
+                draft.Regions.Add(new RegionStatus(region.Id, region.Epoch, region.IsAuthoritative, region.Lease.WasGranted, playing, synced)
                 {
                     Closure = region.Lifecycle.Closure,
                     PreparedChange = PreparedChange(region),
@@ -96,8 +101,8 @@ internal sealed class StatusBoard(
 
         foreach (var region in deadlines.Wanted)
             draft.WantedForWork.Add(region);
-        world.Destinations.ForgetOld();
-        foreach (var (cell, (from, _)) in world.Destinations.Cells)
+        regions.Destinations.ForgetOld();
+        foreach (var (cell, (from, _)) in regions.Destinations.Cells)
         {
             draft.WantedForWork.Add(cell.Around(0));
             draft.WantedForWork.Add(from.Around(0));
@@ -106,18 +111,14 @@ internal sealed class StatusBoard(
         IsRegionExpected = ExpectsRegion();
         var isClosed = handOver.IsClosed && !backups.AwaitsMigration && !handOvers.ConcernUs && !migrations.IsCommitted;
         draft.Counts = new SimulationCounts(
-            world.Tick, world.Map.Revision, draft.Playing.Count, world.Transfers, world.Disconnects, world.Field.Chunks, world.TicksWithoutInput,
-            world.Refusals, IsRegionExpected, isClosed, world.GroundRefused, world.Ground.Chunks.Count, pagedOut, awaiting, world.Database);
-        for (var i = world.HandedOver.Count - 1; i >= 0; i--)
-        {
-            if (world.Tick >= world.HandedOver[i].UntilTick || world.Hosts(world.HandedOver[i].Player))
-                world.HandedOver.RemoveAt(i);
-        }
+            context.Tick, context.Map.Revision, draft.Playing.Count, players.Arrivals, players.Disconnects, terrain.Field.Chunks, players.TicksWithoutInput,
+            players.Refusals, IsRegionExpected, isClosed, loading.Refusals, terrain.Chunks.Count, pagedOut, awaiting, database.Contact);
+        players.ForgetOldHandOvers();
 
-        foreach (var (player, _) in world.HandedOver)
+        foreach (var (player, _) in players.HandedOver)
             draft.Playing.Add(player);
         draft.Expected = IsRegionExpected || migrations.HasAny
-            ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
+            ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, context.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
             : [];
         draft.Unreachable = _reachability.Unreachable();
         draft.SilentOwners = backups.SilentOwners();
@@ -148,12 +149,12 @@ internal sealed class StatusBoard(
     // One that was given up stays until a map says what came of it: its parts may be ours again.
     private bool ExpectsRegion() =>
         backups.ExpectsPromotion || handOvers.ConcernUs || migrations.AwaitsLease ||
-        world.DueRegions.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
+        regions.Due.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
 
     // What takes the place of regions that were given up to be divided or united.
     private IEnumerable<RegionId> Reshaped()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (region is { Lease.HasEnded: true, View.Uniting: true } && region.Id == region.Id.Parent.Child(0))
                 yield return region.Id.Parent;

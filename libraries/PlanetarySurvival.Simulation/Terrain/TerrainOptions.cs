@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Terrain;

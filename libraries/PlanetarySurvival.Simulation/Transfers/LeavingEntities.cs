@@ -1,5 +1,9 @@
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Transfers;
@@ -8,7 +12,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// Finds the entities that are far enough beyond their region's boundary to be transferred. Rigid bodies that touch each other go together, by their centre
 /// of mass (<see cref="IslandOwner"/>).
 /// </summary>
-internal sealed class LeavingEntities(ServerWorld world)
+internal sealed class LeavingEntities(TickContext context)
 {
     /// <summary>Between two looks: what rolls at 10 m/s gets 0.7 m further.</summary>
     private const uint TicksPerLook = 6;
@@ -22,7 +26,7 @@ internal sealed class LeavingEntities(ServerWorld world)
     public List<(BodyId Entity, RegionId Target)> Of(OwnedRegion region)
     {
         _leaving.Clear();
-        if (world.Tick % TicksPerLook != 0 || world.Tick < region.Transfers.DropsLeaveAtTick)
+        if (context.Tick % TicksPerLook != 0 || context.Tick < region.Transfers.DropsLeaveAtTick)
             return _leaving;
 
         _decided.Clear();
@@ -38,7 +42,7 @@ internal sealed class LeavingEntities(ServerWorld world)
         {
             var body = entity.Record.Body;
             if (region.Id.DistanceMetres(body.Place) > SimulationOptions.TransferHysteresisMetres && !entity.IsFrozen &&
-                !region.Transfers.IsLeaving(body.Id) && world.Map.RegionAt(body.Place) is { Open: true } there)
+                !region.Transfers.IsLeaving(body.Id) && context.Map.RegionAt(body.Place) is { Open: true } there)
                 _leaving.Add((body.Id, there.Region));
         }
 
@@ -65,12 +69,12 @@ internal sealed class LeavingEntities(ServerWorld world)
             var body = region.Entities.FreeBody(row);
 
             _island[count++] = new IslandBody(body.Id, body.Place, (long)(body.MassKilograms * 1000), region.Id, -IslandOwner.HoldTicks);
-            if (world.Map.RegionAt(body.Place) is { Open: true } there && !_regions.Contains(there.Region))
+            if (context.Map.RegionAt(body.Place) is { Open: true } there && !_regions.Contains(there.Region))
                 _regions.Add(there.Region);
         }
 
         var bodies = _island.AsSpan(0, count);
-        var target = IslandOwner.Decide(bodies, System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_regions), world.Tick);
+        var target = IslandOwner.Decide(bodies, System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_regions), context.Tick);
         if (target == region.Id)
             return;
 

@@ -1,6 +1,10 @@
 using System.Buffers;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
@@ -18,11 +22,11 @@ internal static class OpenTransfers
         var buffer = ArrayPool<byte>.Shared.Rent(entries * RegionLog.EntrySizeMax);
         var writer = new WireWriter(buffer);
         foreach (var (id, transfer) in region.Transfers.Outgoing)
-            RegionLog.Write(ref writer, id, transfer.Intent);
+            writer.Put((byte)LogEntryKind.Intent).Put(id).Put(transfer.Intent);
         foreach (var (id, outcome) in region.Transfers.Outcomes)
-            RegionLog.Write(ref writer, id, outcome.Decision);
+            writer.Put((byte)LogEntryKind.Outcome).Put(id).Put(outcome.Decision);
         foreach (var lowestOpen in region.Transfers.Watermarks.Values)
-            RegionLog.Write(ref writer, lowestOpen);
+            writer.Put((byte)LogEntryKind.Watermark).Put(lowestOpen);
         var bytes = buffer.AsSpan(0, writer.Length);
         var transfers = region.Durability.SavedTransfers is { } saved && bytes.SequenceEqual(saved) ? saved : bytes.ToArray();
         ArrayPool<byte>.Shared.Return(buffer);

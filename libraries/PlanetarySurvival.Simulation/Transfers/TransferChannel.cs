@@ -1,10 +1,14 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>Sends transfer frames: over a peer link, through the coordinator while that link is down, or to this server itself.</summary>
-internal sealed class TransferChannel(ServerWorld world, TransferRelay relay)
+internal sealed class TransferChannel(TickContext context, TransferRelay relay)
 {
     /// <summary>Frames from one region of this server to another.</summary>
     public Queue<byte[]> Loopback { get; } = new();
@@ -13,14 +17,14 @@ internal sealed class TransferChannel(ServerWorld world, TransferRelay relay)
     public void Send<TFrame>(OwnedRegion from, string to, in TFrame frame)
         where TFrame : struct, IPeerFrame<TFrame>
     {
-        if (to == world.Server)
+        if (to == context.Server)
         {
             Loopback.Enqueue(PeerFrames.ToBytes(frame));
             return;
         }
 
-        if (TFrame.MayBeRelayed && !world.IsLinked(to))
+        if (TFrame.MayBeRelayed && !context.IsLinked(to))
             relay.Add(to, PeerFrames.ToBytes(frame));
-        world.Output.Send(to, frame, from.Lease.Deadline);
+        context.Output.Send(to, frame, from.Lease.Deadline);
     }
 }

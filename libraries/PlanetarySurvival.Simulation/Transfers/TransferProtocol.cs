@@ -1,9 +1,9 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.Actions;
-using PlanetarySurvival.Simulation.Chat;
-using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
@@ -16,49 +16,38 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// A transfer is addressed to a cell, the smallest possible region. The region around that cell decides, so a query finds the decision across splits and
 /// merges.
 /// </remarks>
-internal sealed class TransferProtocol : IFrameReceiver
+internal sealed class TransferProtocol(
+    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, Teleports teleports, TransferRelay relay, Action<OwnedRegion, ulong> joinRound)
+    : IFrameReceiver
 {
-    private readonly ServerWorld _world;
-    private readonly TransferChannel _channel;
-    private readonly TransferCauses _causes;
-    private readonly TransferSource _source;
-    private readonly TransferTarget _target;
+    private readonly TransferChannel _channel = new(context, relay);
 
-    public TransferProtocol(
-        ServerWorld world, Errands errands, BorderLinks links, Messages messages, PlaceEffects places, Teleports teleports,
-        TransferRelay relay, ChatStage chat, Action<OwnedRegion, ulong> joinRound)
-    {
-        _world = world;
-        _channel = new TransferChannel(world, relay);
-        _causes = new TransferCauses(_channel, joinRound);
-        _source = new TransferSource(world, errands, links, teleports, _channel, _causes, chat);
-        _target = new TransferTarget(world, errands, links, messages, places, _channel, _causes, _source);
-    }
+    public TransferSource Source => field ??= new(context, regions, players, cargo, teleports, _channel, Causes);
+
+    public TransferTarget Target => field ??= new(context, regions, players, cargo, _channel, Causes, Source);
+
+    private TransferCauses Causes => field ??= new(_channel, joinRound);
 
     public void Register(FrameRouter frames)
     {
-        _causes.Register(frames);
-        _source.Register(frames);
-        _target.Register(frames);
+        Causes.Register(frames);
+        Source.Register(frames);
+        Target.Register(frames);
     }
 
     public void Step()
     {
-        foreach (var region in _world.DueRegions)
+        foreach (var region in regions.Due)
         {
             if (!region.IsAuthoritative)
                 continue;
 
-            _source.Step(region);
-            _target.Step(region);
+            Source.Step(region);
+            Target.Step(region);
         }
 
         // Frames that these cause are delivered in the next tick.
         for (var i = _channel.Loopback.Count; i > 0; i--)
-            _world.Frames.Receive(_world.Server, _channel.Loopback.Dequeue());
+            context.Frames.Receive(context.Server, _channel.Loopback.Dequeue());
     }
-
-    public void SendDurableCloses() => _source.SendDurableCloses();
-
-    public void ForgetReplacedSources() => _target.ForgetReplacedSources();
 }

@@ -1,5 +1,9 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
@@ -12,7 +16,7 @@ public sealed record RelayedFrame(string Server, byte[] Payload);
 /// Collects transfer queries and answers for servers without a working link; the coordinator passes them on (rule T3). Both are idempotent and may be
 /// reordered. Commits and closes are never relayed: a commit that arrived after its close would be applied twice.
 /// </summary>
-internal sealed class TransferRelay(ServerWorld world)
+internal sealed class TransferRelay(TickContext context)
 {
     /// <summary>Frames in one heartbeat. Further ones are repeated by their transfers and get their turn later.</summary>
     public const int FramesMax = 64;
@@ -26,7 +30,7 @@ internal sealed class TransferRelay(ServerWorld world)
     {
         _frames.RemoveAll(known => known.Frame.Server == to && known.Frame.Payload.AsSpan().SequenceEqual(payload));
         if (_frames.Count < FramesMax)
-            _frames.Add((new RelayedFrame(to, payload), world.Tick + KeptTicks));
+            _frames.Add((new RelayedFrame(to, payload), context.Tick + KeptTicks));
     }
 
     /// <summary>What the next heartbeats carry.</summary>
@@ -35,7 +39,7 @@ internal sealed class TransferRelay(ServerWorld world)
         if (_frames.Count == 0)
             return [];
 
-        _frames.RemoveAll(known => world.Tick >= known.UntilTick);
+        _frames.RemoveAll(known => context.Tick >= known.UntilTick);
         return [.. _frames.Select(known => known.Frame)];
     }
 }

@@ -1,19 +1,17 @@
 using System.Buffers.Binary;
 using System.Numerics;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Actions;
-using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The source's side of the <see cref="TransferProtocol"/>: it begins, commits, aborts and closes transfers.</summary>
 internal sealed class TransferSource(
-    ServerWorld world, Errands errands, BorderLinks links, Teleports teleports, TransferChannel channel, TransferCauses causes,
-    ChatStage chat) : IFrameReceiver
+    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, Teleports teleports, TransferChannel channel, TransferCauses causes) : IFrameReceiver
 {
     /// <summary>An unanswered commit or query is repeated every 100 ms at first.</summary>
     private const uint TicksPerRepeat = 9;
@@ -32,7 +30,10 @@ internal sealed class TransferSource(
 
     private readonly List<OutgoingTransfer> _scratch = [];
     private readonly List<Player> _crossing = [];
-    private readonly LeavingEntities _leavingDrops = new(world);
+    private readonly LeavingEntities _leavingDrops = new(context);
+
+    /// <summary>Raised when a server had no room for a player, with whether that was a teleport.</summary>
+    public event Action<Player, bool>? TargetWasFull;
 
     public void Register(FrameRouter frames)
     {
@@ -54,12 +55,12 @@ internal sealed class TransferSource(
         foreach (var player in region.Players)
         {
             var isBeyond = IsBeyond(region, player.Body.Position, SimulationOptions.TransferHysteresisMetres);
-            player.WasStoppedAtBoundary &= isBeyond;
-            var isVisiting = player.Inputs.Applied < player.LeewayUntilInput && !IsBeyond(region, player.Body.Position, player.LeewayMetres);
+            player.Crossing.WasStoppedAtBoundary &= isBeyond;
+            var isVisiting = player.Inputs.Applied < player.Crossing.LeewayUntilInput && !IsBeyond(region, player.Body.Position, player.Crossing.LeewayMetres);
             if (!isBeyond)
-                player.LeewayMetres = 0;
-            if (player.Transfer is null && player.IsVisible && !Stays(player) && world.Tick >= player.TransferAfterTick &&
-                (player.Teleport is not null || !player.DrawnTo.IsNone || (isBeyond && !isVisiting)))
+                player.Crossing.LeewayMetres = 0;
+            if (!player.HasTransfer && player.IsVisible && !Stays(player) && context.Tick >= player.Crossing.TransferAfterTick &&
+                (player.Crossing.Teleport is not null || !player.Crossing.DrawnTo.IsNone || (isBeyond && !isVisiting)))
                 _crossing.Add(player);
         }
 
@@ -68,35 +69,35 @@ internal sealed class TransferSource(
 
         foreach (var (drop, target) in _leavingDrops.Of(region))
         {
-            if (world.Map.Region(target)?.Owner is { } owner && world.IsLinked(owner) && region.Entities.TryGet(drop, out var rolling))
+            if (context.Map.Region(target)?.Owner is { } owner && context.IsLinked(owner) && region.Entities.TryGet(drop, out var rolling))
                 Begin(region, Traveller.Of(drop), target, rolling.Body.Place);
         }
     }
 
     // The next server would not know that the game keeps a player without a client under the rules.
-    private bool Stays(Player player) => player.IsLeaving(world.Tick) ||
-        player is { Client: null, Teleport: null, Attendance: { ExposedUntilTick: not null } or { IsDisconnectPending: true } };
+    private bool Stays(Player player) => player.IsLeaving(context.Tick) ||
+        player is { Client: null, Crossing.Teleport: null } and ({ ExposedUntilTick: not null } or { IsDisconnectPending: true });
 
     private void BeginCrossing(OwnedRegion region, Player player)
     {
         var traveller = Traveller.Of(player.Id, player.Epoch);
         if (teleports.DueTarget(player) is { Owner: { } far } destination && CanReach(region, far))
         {
-            player.Transfer = Begin(region, traveller, destination.Region, player.Teleport!.Place);
-            player.Transfer.Teleport = player.Teleport;
+            player.Crossing.Follow(Begin(region, traveller, destination.Region, player.Crossing.Teleport!.Place));
+            player.Crossing.Transfer!.Teleport = player.Crossing.Teleport;
             return;
         }
 
         // The target is the region that the player acts in, or else the one that it stands in.
-        var drawnTo = player.DrawnTo.IsNone ? null : world.Map.Region(player.DrawnTo);
-        player.DrawnTo = default;
-        var target = drawnTo?.Region.DistanceMetres(player.Place) < Player.DrawnMetresMax ? drawnTo
-            : IsBeyond(region, player.Body.Position, SimulationOptions.TransferHysteresisMetres) ? world.Map.RegionAt(player.Place)
+        var drawnTo = player.Crossing.DrawnTo.IsNone ? null : context.Map.Region(player.Crossing.DrawnTo);
+        player.Crossing.DrawnTo = default;
+        var target = drawnTo?.Region.DistanceMetres(player.Place) < Crossing.DrawnMetresMax ? drawnTo
+            : IsBeyond(region, player.Body.Position, SimulationOptions.TransferHysteresisMetres) ? context.Map.RegionAt(player.Place)
             : null;
         if (target is { Owner: { } owner, Open: true } && target.Region != region.Id && CanReach(region, owner))
         {
-            player.Transfer = Begin(region, traveller, target.Region, player.Place);
-            player.Transfer.MetresMax = target == drawnTo ? Player.DrawnMetresMax : SimulationOptions.TransferHysteresisMetres;
+            player.Crossing.Follow(Begin(region, traveller, target.Region, player.Place));
+            player.Crossing.Transfer!.MetresMax = target == drawnTo ? Crossing.DrawnMetresMax : SimulationOptions.TransferHysteresisMetres;
         }
     }
 
@@ -113,7 +114,7 @@ internal sealed class TransferSource(
 
     private OutgoingTransfer Begin(
         OwnedRegion region, Traveller traveller, RegionId target, WorldPosition place, TransferPayload? payload = null) =>
-        region.Transfers.Begin(new(traveller, target.PartAt(place, RegionId.LevelMax)), payload ?? OutgoingTransfer.Plain, world.Tick);
+        region.Transfers.Begin(new(traveller, target.PartAt(place, RegionId.LevelMax)), payload ?? OutgoingTransfer.Plain, context.Tick);
 
     private void Continue(OwnedRegion region)
     {
@@ -121,19 +122,19 @@ internal sealed class TransferSource(
         _scratch.AddRange(region.Transfers.Outgoing.Values);
         foreach (var transfer in _scratch)
         {
-            var target = world.Map.RegionAround(transfer.Target);
+            var target = context.Map.RegionAround(transfer.Target);
             var owner = target is { Open: true } ? target.Owner : null;
             if (transfer.State != TransferState.Intended && owner == transfer.SentTo && !IsRepeatDue(transfer))
                 continue;
 
-            var reachable = owner is not null && (transfer.Traveller.IsEntity ? world.IsLinked(owner) : CanReach(region, owner));
+            var reachable = owner is not null && (transfer.Traveller.IsEntity ? context.IsLinked(owner) : CanReach(region, owner));
             switch (transfer.State)
             {
                 case TransferState.Intended when transfer.Traveller.IsEntity:
                     ContinueDrop(region, transfer, reachable ? owner : null);
                     break;
                 case TransferState.Intended:
-                    var waits = target is { Moving: true } or { IsProvisional: true } && world.Tick - transfer.BeganTick < MigrationTicksMax;
+                    var waits = target is { Moving: true } or { IsProvisional: true } && context.Tick - transfer.BeganTick < MigrationTicksMax;
                     ContinuePlayer(region, transfer, target?.Region ?? transfer.Target, reachable && !waits ? owner : null);
                     break;
                 case TransferState.Committed when reachable:
@@ -152,19 +153,19 @@ internal sealed class TransferSource(
     /// </summary>
     private bool IsRepeatDue(OutgoingTransfer transfer)
     {
-        var silence = world.Tick - transfer.SentTick;
+        var silence = context.Tick - transfer.SentTick;
         if (silence < TicksPerRepeat || transfer.State != TransferState.Committed || transfer.Traveller.IsEntity)
             return silence >= TicksPerRepeat;
 
-        var age = world.Tick - transfer.CommittedTick;
-        var isAwaited = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Transfer == transfer;
+        var age = context.Tick - transfer.CommittedTick;
+        var isAwaited = players.Find(transfer.Traveller.Player)?.Crossing.Transfer == transfer;
         return silence >= (isAwaited ? Math.Min(age / 16, ProtocolLimits.TickRate) : age / 4);
     }
 
     private void ContinuePlayer(OwnedRegion region, OutgoingTransfer transfer, RegionId target, string? owner)
     {
-        var player = world.Players.GetValueOrDefault(transfer.Traveller.Player);
-        if (player?.Transfer != transfer)
+        var player = players.Find(transfer.Traveller.Player);
+        if (player?.Crossing.Transfer != transfer)
         {
             Abort(region, transfer, null);
         }
@@ -178,9 +179,10 @@ internal sealed class TransferSource(
             transfer.CauseNumber = Math.Max(1, Math.Max(player.ArrivalNumber, player.ExchangedNumber));
             transfer.Committed = player.Record();
             Commit(region, transfer, owner, CommitOf(region, transfer, target, player));
-            player.Client?.Forwarding = new InputForwarding(owner, player.Session, player.Epoch + 1, world.Tick);
+            player.Crossing.Follow(transfer);
+            player.Client?.Forwarding = new InputForwarding(owner, player.Session, player.Epoch + 1, context.Tick);
         }
-        else if (world.Tick - transfer.BeganTick > IntentTicksMax || target.DistanceMetres(player.Place) > transfer.MetresMax)
+        else if (context.Tick - transfer.BeganTick > IntentTicksMax || target.DistanceMetres(player.Place) > transfer.MetresMax)
         {
             Abort(region, transfer, player);
         }
@@ -199,7 +201,7 @@ internal sealed class TransferSource(
             var timers = region.Bodiless.Timers.AttachedTo(drop.Body.Id);
             Commit(region, transfer, owner, new EntityCommit(transfer.Id, transfer.Target, transfer.Payload, drop, timers));
         }
-        else if (world.Tick - transfer.BeganTick > IntentTicksMax)
+        else if (context.Tick - transfer.BeganTick > IntentTicksMax)
         {
             Abort(region, transfer, null);
             KeepDrop(region, transfer);
@@ -211,7 +213,7 @@ internal sealed class TransferSource(
         Invariant.Holds(transfer.State == TransferState.Intended, "a transfer is committed once");
         Invariant.AtMost(transfer.Number, region.Durability.DurableNumber, "an intent is durable before its commit (T1)");
         transfer.State = TransferState.Committed;
-        transfer.CommittedTick = world.Tick;
+        transfer.CommittedTick = context.Tick;
         transfer.Commit = commit;
         SendCommit(region, transfer, owner);
     }
@@ -223,9 +225,9 @@ internal sealed class TransferSource(
         if (player is null)
             return;
 
-        player.Transfer = null;
-        player.TransferAfterTick = world.Tick + RetryTicks;
-        world.Output.Requests.Add(new TransferFailed(player.Id, region.Id));
+        player.Crossing.Follow(null);
+        player.Crossing.TransferAfterTick = context.Tick + RetryTicks;
+        context.Output.Requests.Add(new TransferFailed(player.Id, region.Id));
     }
 
     private static TransferCommit CommitOf(OwnedRegion region, OutgoingTransfer transfer, RegionId target, Player player)
@@ -238,7 +240,7 @@ internal sealed class TransferSource(
 
     private void SendCommit(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
-        (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
+        (transfer.SentTick, transfer.SentTo) = (context.Tick, owner);
         causes.Announce(region, transfer.Id, transfer.CauseNumber, owner);
         if (transfer.Commit is EntityCommit ofEntity)
             channel.Send(region, owner, ofEntity);
@@ -247,14 +249,14 @@ internal sealed class TransferSource(
         // region that this server has lost since, its budget is unknown, as after a failover.
         if (transfer.Commit is TransferCommit ofPlayer)
         {
-            var left = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Time ?? TimeBudget.Full(world.Now);
-            channel.Send(region, owner, ofPlayer with { Time = left.Pack(world.Date) });
+            var left = players.Find(transfer.Traveller.Player)?.Time ?? TimeBudget.Full(context.Now);
+            channel.Send(region, owner, ofPlayer with { Time = left.Pack(context.Date) });
         }
     }
 
     private void SendQuery(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
-        (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
+        (transfer.SentTick, transfer.SentTo) = (context.Tick, owner);
         transfer.WasQueried = true;
         channel.Send(region, owner, new TransferQuery(transfer.Id, transfer.Intent, region.Epoch));
     }
@@ -262,22 +264,21 @@ internal sealed class TransferSource(
     private void OnTransferArrived(string from, in TransferArrived frame)
     {
         var id = frame.Id;
-        if (world.RegionAround(id.Source)?.Transfers.Outgoing.GetValueOrDefault(id) is not { State: not TransferState.Intended } transfer)
+        if (regions.Around(id.Source)?.Transfers.Outgoing.GetValueOrDefault(id) is not { State: not TransferState.Intended } transfer)
             return;
 
-        transfer.ArrivedTick ??= world.Tick;
-        if (transfer.HasArrived || world.Players.GetValueOrDefault(transfer.Traveller.Player) is not { } player ||
-            player.Transfer != transfer)
+        transfer.ArrivedTick ??= context.Tick;
+        if (players.Find(transfer.Traveller.Player) is not { HasLeft: false } player || player.Crossing.Transfer != transfer)
             return;
 
-        transfer.HasArrived = true;
-        world.NoteLeft(player, from);
+        player.Become(Presence.Left);
+        players.NoteLeft(player, from);
     }
 
     private void OnTransferAnswer(string from, in TransferAnswer answer)
     {
         // The region that now covers the source holds its open transfers. After a restore its parts may.
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (region.IsAuthoritative && region.Id.Overlaps(answer.Id.Source))
                 OnAnswer(region, from, answer.Id, answer.Decision.Arrived);
@@ -318,7 +319,7 @@ internal sealed class TransferSource(
         {
             KeepDrop(region, transfer);
             if (transfer.Payload is TransferPayload.Entity && region.Bodiless.Find(transfer.Traveller.Entity) is null)
-                region.Transfers.DropsLeaveAtTick = world.Tick + DropRetryTicks;
+                region.Transfers.DropsLeaveAtTick = context.Tick + DropRetryTicks;
             return;
         }
 
@@ -328,28 +329,29 @@ internal sealed class TransferSource(
                 region.Bodiless.Remove(timer.Id);
         }
 
-        errands.Arrived(transfer.Payload);
+        foreach (var handler in cargo)
+            handler.Arrived(transfer.Payload);
     }
 
     private void KeepDrop(OwnedRegion region, OutgoingTransfer transfer)
     {
-        if (region.Entities.TryGet(transfer.Traveller.Entity, out var drop) && !errands.TryPutBack(region, drop, transfer.Payload) &&
-            !links.TryPutBack(region, drop))
+        if (region.Entities.TryGet(transfer.Traveller.Entity, out var drop) &&
+            !cargo.Any(handler => handler.TryPutBack(region, drop, transfer.Payload)))
             region.Entities.Thaw(drop.Body.Id);
     }
 
     private void EndPlayer(OwnedRegion region, OutgoingTransfer transfer, string from, bool arrived)
     {
-        var player = region.Players.Find(player => player.Transfer == transfer);
+        var player = region.Players.Find(player => player.Crossing.Transfer == transfer);
         if (arrived && (player?.Record() ?? transfer.Committed) is { } last)
-            region.Dependencies.Remember(new FormerPlayer(last, WasTransferred: true));
+            region.Remember(new FormerPlayer(last, WasTransferred: true));
 
         if (transfer.Teleport is { } teleport)
             teleports.Ended(transfer.Traveller.Player, teleport, arrived);
 
         if (arrived && player is not null)
         {
-            world.Depart(player, from);
+            players.Depart(player, from);
         }
         else if (arrived)
         {
@@ -359,28 +361,28 @@ internal sealed class TransferSource(
         }
         else if (player is not null)
         {
-            player.Transfer = null;
-            player.TransferAfterTick = world.Tick + RetryTicks;
+            player.Crossing.Follow(null);
+            player.Crossing.TransferAfterTick = context.Tick + RetryTicks;
             if (transfer is { State: TransferState.Committed, WasQueried: false })
-                chat.TellFull(player, isTeleport: transfer.Teleport is not null);
+                TargetWasFull?.Invoke(player, transfer.Teleport is not null);
         }
-        else if (transfer.Committed is { } record && !world.Players.ContainsKey(record.Id))
+        else if (transfer.Committed is { } record && !players.Contains(record.Id))
         {
             // It arrived in another region of this server, and that region was lost before the arrival was durable.
-            world.Restore(Player.From(record, region, world));
+            players.Restore(Player.From(record, region));
         }
 
         var wasInherited = transfer.CommittedTick == 0;
-        var target = world.Map.RegionAround(transfer.Target)?.Region ?? transfer.Target;
-        world.Output.Requests.Add(new TransferEnded(
+        var target = context.Map.RegionAround(transfer.Target)?.Region ?? transfer.Target;
+        context.Output.Requests.Add(new TransferEnded(
             transfer.Id, transfer.Traveller.Player, target, from, arrived, wasInherited ? 0 : transfer.CommittedTick - transfer.BeganTick,
-            wasInherited ? 0 : (transfer.ArrivedTick ?? world.Tick) - transfer.CommittedTick));
+            wasInherited ? 0 : (transfer.ArrivedTick ?? context.Tick) - transfer.CommittedTick));
     }
 
     /// <summary>A close is durable before it is sent (rule T6).</summary>
     public void SendDurableCloses()
     {
-        foreach (var region in world.DueRegions)
+        foreach (var region in regions.Due)
         {
             while (region.IsAuthoritative && region.Transfers.Closing.TryPeek(out var closing) && closing.Number <= region.Durability.DurableNumber)
             {
@@ -401,7 +403,7 @@ internal sealed class TransferSource(
     /// <summary>
     /// Players cross to another server only from a region with an in-sync replica: without one, every step of the transfer would wait for the database.
     /// </summary>
-    private bool CanReach(OwnedRegion region, string owner) => owner == world.Server || (region.Durability.HasInSyncReplica && world.IsLinked(owner));
+    private bool CanReach(OwnedRegion region, string owner) => owner == context.Server || (region.Durability.HasInSyncReplica && context.IsLinked(owner));
 
     private static bool IsBeyond(OwnedRegion region, Vector3 position, float margin)
     {

@@ -1,20 +1,17 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The target's side of the <see cref="TransferProtocol"/>: it decides each transfer once and keeps the decision until it is closed.</summary>
 internal sealed class TransferTarget(
-    ServerWorld world, Errands errands, BorderLinks links, Messages messages, PlaceEffects places, TransferChannel channel,
-    TransferCauses causes, TransferSource outgoing) : IFrameReceiver
+    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, TransferChannel channel, TransferCauses causes, TransferSource outgoing) : IFrameReceiver
 {
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
     private const double WalkingLoadMax = 0.85;
@@ -23,6 +20,9 @@ internal sealed class TransferTarget(
     private readonly List<(TransferId Id, string To)> _answered = [];
     private readonly List<TransferId> _announced = [];
     private Dictionary<RegionId, uint> _replacedSince = [];
+
+    /// <summary>Tells the simulator of each transfer that ends because its entity has come back, without the target's answer.</summary>
+    public Action<OutgoingTransfer>? ArrivalInferred { get; set; }
 
     public void Register(FrameRouter frames)
     {
@@ -37,7 +37,7 @@ internal sealed class TransferTarget(
     {
         foreach (var (id, outcome) in region.Transfers.Outcomes)
         {
-            if (outcome.IsAnswered || world.Map.Region(id.Source)?.Owner is not { } source)
+            if (outcome.IsAnswered || context.Map.Region(id.Source)?.Owner is not { } source)
                 continue;
 
             if (AnswerIfDurable(region, id, outcome, source))
@@ -63,17 +63,17 @@ internal sealed class TransferTarget(
         if (teleport is not null)
             record = record with { TeleportCount = TeleportCounter.After(record.TeleportCount) };
         causes.Accept(region, id, from);
-        using var visit = world.Trail.Enter(id.Source, record.Id);
-        var room = from == world.Server || HasRoom(isTeleport: teleport is not null);
-        if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
+        using var visit = context.Trail.Enter(id.Source, record.Id);
+        var room = from == context.Server || HasRoom(isTeleport: teleport is not null);
+        if (!room || players.Find(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
         else
-            Arrive(region, id, record.In(region.Id), TimeBudget.Unpack(time, world.Now, world.Date), from).Landing = teleport;
+            Arrive(region, id, record.In(region.Id), TimeBudget.Unpack(time, context.Now, context.Date), from).Crossing.Landing = teleport;
     }
 
     private void OnEntityCommit(string from, in EntityCommit commit)
     {
-        var (id, cell, payload, entity, timers) = commit;
+        var (id, cell, _, entity, timers) = commit;
         if (Undecided(from, id, cell) is not { } region)
             return;
 
@@ -84,41 +84,45 @@ internal sealed class TransferTarget(
         if (region.Transfers.Outgoing.Values.FirstOrDefault(transfer => transfer.Traveller == traveller &&
             transfer.State != TransferState.Intended) is { } left)
         {
-            world.ArrivalInferred?.Invoke(left);
+            ArrivalInferred?.Invoke(left);
             outgoing.End(region, left, from, arrived: true);
         }
 
         // The source would send it to each next owner of this region.
-        using var visit = world.Trail.Enter(id.Source, entity: entity.Body.Id);
-        var arrived = region.Bodiless.Timers.Count + timers.Count <= Timers.ReserveMax && payload switch
-        {
-            TransferPayload.Message => BodilessFormat.Read(entity) is PendingMessage sent && messages.TryReceive(region, sent.Message),
-            TransferPayload.Relocation => places.TryLand(region, entity),
-            TransferPayload.Parcel parcel => links.TryDeliver(region, entity, parcel.Structure),
-            TransferPayload.Items items => errands.TryGive(region, entity, items),
-            TransferPayload.Fill fill => errands.TryFill(region, from, id.Source, entity, fill),
-            _ => TryAdd(region, entity.Motion == EntityMotion.None ? entity : entity with { Revision = entity.Revision + 1 }),
-        };
+        using var visit = context.Trail.Enter(id.Source, entity: entity.Body.Id);
+        var arrived = region.Bodiless.Timers.Count + timers.Count <= Timers.ReserveMax && TryReceive(region, from, commit);
         foreach (var timer in arrived ? timers : [])
             region.Bodiless.Put(timer.At(region.Inside(entity.Body.Place), timer.Id));
         Decide(region, id, arrived, traveller);
     }
 
+    private bool TryReceive(OwnedRegion region, string from, in EntityCommit commit)
+    {
+        foreach (var handler in cargo)
+        {
+            if (handler.TryReceive(region, from, commit) is { } hasArrived)
+                return hasArrived;
+        }
+
+        var entity = commit.Entity;
+        return TryAdd(region, entity.Motion == EntityMotion.None ? entity : entity with { Revision = entity.Revision + 1 });
+    }
+
     /// <summary>Players who are in the world already go before those who log in, and a teleport may be a player's only way out.</summary>
     private bool HasRoom(bool isTeleport) =>
-        world.Overload <= (isTeleport ? TeleportLoadMax : WalkingLoadMax) &&
-        world.Population < world.Options.Seats + world.Options.ReservedSeats / (isTeleport ? 1 : 2);
+        context.Overload <= (isTeleport ? TeleportLoadMax : WalkingLoadMax) &&
+        players.Population < context.Options.Seats + context.Options.ReservedSeats / (isTeleport ? 1 : 2);
 
     /// <summary>An item drop counts against its owner's share here too. A structure exists already, whatever its owner's share.</summary>
     private bool TryAdd(OwnedRegion region, in EntityRecord traveller) => traveller.Structure is null
-        ? region.Entities.IsWithinShare(traveller, world.Options) && region.Entities.Add(traveller, wakes: true) == BodyRefusal.None
+        ? region.Entities.IsWithinShare(traveller, context.Options) && region.Entities.Add(traveller, wakes: true) == BodyRefusal.None
         : region.Id.Contains(traveller.Body.Place) && region.Entities.Add(traveller) == BodyRefusal.None;
 
     /// <summary>The region that has to decide on a commit, or null. A commit that is already decided is answered again.</summary>
     private OwnedRegion? Undecided(string from, TransferId id, RegionId target)
     {
         // A replaced source is ignored; its successor queries instead (rule T2).
-        if (!world.IsCurrent(id.Source, id.Epoch) || world.RegionAround(target) is not { IsAuthoritative: true } region)
+        if (!context.IsCurrent(id.Source, id.Epoch) || regions.Around(target) is not { IsAuthoritative: true } region)
             return null;
 
         if (!region.Transfers.Outcomes.TryGetValue(id, out var known))
@@ -134,26 +138,27 @@ internal sealed class TransferTarget(
     private Player Arrive(OwnedRegion region, TransferId id, in PlayerRecord record, TimeBudget time, string from)
     {
         var client = default(Client);
-        if (world.Players.TryGetValue(record.Id, out var former))
+        var former = players.Find(record.Id);
+        if (former is not null)
         {
             // The frozen copy at the source, or one that has come back before its departure was answered. It may have logged in anew meanwhile, so neither
             // the older session's client nor its input numbers carry over.
             client = former.Client?.Session == record.Session ? former.Client : null;
-            world.Remove(former);
+            players.Remove(former);
         }
 
         Decide(region, id, arrived: true, Traveller.Of(record.Id, record.Epoch));
-        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world, former?.Inputs);
-        (player.Time, player.ArrivalUnconfirmed) = (time, from != world.Server);
-        world.Admit(player);
+        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, isFromElsewhere: from != context.Server, former?.Inputs);
+        player.Time = time;
+        players.Admit(player);
         if (client is not null)
-            (client.Player, player.Client) = (player, client);
-        player.Visit();
+            player.KeepClient(client);
+        player.Crossing.Visit();
         return player;
     }
 
     private void Decide(OwnedRegion region, TransferId id, bool arrived, Traveller traveller) =>
-        region.Transfers.Decide(id, new TransferDecision(arrived, traveller), world.Tick);
+        region.Transfers.Decide(id, new TransferDecision(arrived, traveller), context.Tick);
 
     private void NoteAnswered(OwnedRegion region, TransferId id, string source)
     {
@@ -166,8 +171,8 @@ internal sealed class TransferTarget(
             return;
 
         // A commit is decided before the tick counter advances, and answered during a tick.
-        var ticks = world.Tick > outcome.DecidedTick ? world.Tick - outcome.DecidedTick - 1 : 0;
-        world.Output.Requests.Add(new TransferTaken(id, outcome.Decision.Traveller.Player, region.Id, source, outcome.Decision.Arrived, ticks));
+        var ticks = context.Tick > outcome.DecidedTick ? context.Tick - outcome.DecidedTick - 1 : 0;
+        context.Output.Requests.Add(new TransferTaken(id, outcome.Decision.Traveller.Player, region.Id, source, outcome.Decision.Arrived, ticks));
     }
 
     private bool AnswerIfDurable(OwnedRegion region, TransferId id, in TransferOutcome outcome, string to)
@@ -183,7 +188,7 @@ internal sealed class TransferTarget(
         // The source removes an item drop on this answer. The relay would not deliver the cause before it.
         if (arrived && traveller.IsEntity)
         {
-            if (region.Dependencies.Send(outcome.Number) && !world.IsLinked(to))
+            if (region.Dependencies.Send(outcome.Number) && !context.IsLinked(to))
                 return false;
 
             causes.Announce(region, id, outcome.Number, to);
@@ -197,7 +202,7 @@ internal sealed class TransferTarget(
     private bool AnnounceIfDurable(OwnedRegion region, TransferId id, in TransferOutcome outcome, string to)
     {
         if (outcome.Decision is not { Arrived: true, Traveller.IsEntity: false } || region.Durability.DurableNumber < outcome.Number ||
-            (to != world.Server && !world.IsLinked(to)))
+            (to != context.Server && !context.IsLinked(to)))
             return false;
 
         channel.Send(region, to, new TransferArrived(id));
@@ -211,16 +216,16 @@ internal sealed class TransferTarget(
     public void ForgetReplacedSources()
     {
         var replacedSince = new Dictionary<RegionId, uint>();
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             foreach (var outcomes in region.Transfers.Outcomes.GroupBy(outcome => outcome.Key.Source, outcome => outcome.Value.DecidedTick).ToArray())
             {
                 var source = outcomes.Key;
-                if (world.Map.Region(source) is not null || world.Map.Epochs.Of(source) is not (> 0 and var epoch))
+                if (context.Map.Region(source) is not null || context.Map.Epochs.Of(source) is not (> 0 and var epoch))
                     continue;
 
-                var since = replacedSince[source] = _replacedSince.GetValueOrDefault(source, world.Tick);
-                if (region.IsAuthoritative && outcomes.Append(since).All(tick => world.Tick - tick > ReplacedTicks))
+                var since = replacedSince[source] = _replacedSince.GetValueOrDefault(source, context.Tick);
+                if (region.IsAuthoritative && outcomes.Append(since).All(tick => context.Tick - tick > ReplacedTicks))
                     region.Transfers.ForgetBelow(new TransferId(source, epoch, 0));
             }
         }
@@ -231,10 +236,10 @@ internal sealed class TransferTarget(
     private void OnTransferClose(string from, in TransferClose close)
     {
         var (id, lowestOpen) = close;
-        if (lowestOpen.Source != id.Source || !world.IsCurrent(lowestOpen.Source, lowestOpen.Epoch))
+        if (lowestOpen.Source != id.Source || !context.IsCurrent(lowestOpen.Source, lowestOpen.Epoch))
             return;
 
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (!region.IsAuthoritative || !region.Transfers.Outcomes.ContainsKey(id))
                 continue;
@@ -251,8 +256,8 @@ internal sealed class TransferTarget(
 
         // The query makes its sender's epoch known, so the previous owner's commit is ignored from now on (rule T2).
         // After a restore the sender may be one of the source's parts, whose epochs differ.
-        var isDivided = world.Map.RegionAround(id.Source) is null && world.Map.Epochs.HasParts(id.Source);
-        if (!(isDivided || world.IsCurrent(id.Source, senderEpoch)) || world.RegionAround(target) is not { IsAuthoritative: true } region)
+        var isDivided = context.Map.RegionAround(id.Source) is null && context.Map.Epochs.HasParts(id.Source);
+        if (!(isDivided || context.IsCurrent(id.Source, senderEpoch)) || regions.Around(target) is not { IsAuthoritative: true } region)
             return;
 
         if (!region.Transfers.Outcomes.ContainsKey(id) && region.Transfers.IsBelowWatermark(id))

@@ -9,7 +9,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Integration.Tests.Crashes;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Benchmarks.Aged;

@@ -4,6 +4,8 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Benchmarks.Creatures;
@@ -83,8 +85,8 @@ internal static class CreatureFigures
                 foreach (var player in _rig.Players)
                 {
                     if (!_hasWalls)
-                        player.Input = new PlayerInput(0, sbyte.MaxValue, (ushort)(_rig.Owner.World.Tick * 50), 0, PlayerButtons.Run);
-                    _rig.Owner.World.Players[player.Id].Game.Components = [];
+                        player.Input = new PlayerInput(0, sbyte.MaxValue, (ushort)(_rig.Owner.Context.Tick * 50), 0, PlayerButtons.Run);
+                    _rig.Owner.Players[player.Id].Game.Components = [];
                 }
 
                 _rig.Run(1);
@@ -97,7 +99,7 @@ internal static class CreatureFigures
 
         public void Print()
         {
-            var awake = _rig.Owner.World.Regions.Sum(region => region.Entities.Game.AwakeCount);
+            var awake = _rig.Owner.Regions.Sum(region => region.Entities.Game.AwakeCount);
             var moving = _rig.Entities.Count(entity => entity.Body.Velocity.Length() > 1);
             var plain = _ticks.Count(tick => !tick.HasCheckpointOrRequest) / (double)_ticks.Count;
             var (mean, worst) = (_ticks.Average(tick => tick.Time.TotalMicroseconds), _ticks.Max(tick => tick.Time.TotalMicroseconds));
@@ -120,13 +122,13 @@ internal static class CreatureFigures
         // No crawler gives up, and the players at the walls change sides every eight seconds.
         private void KeepSearching()
         {
-            foreach (var region in _rig.Owner.World.Regions)
+            foreach (var region in _rig.Owner.Regions)
             {
                 foreach (var crawler in region.Entities.Game.Awake)
                     crawler.Record = crawler.Record with { Components = default };
             }
 
-            var z = _rig.Owner.World.Tick / (8 * Second) % 2 == 0 ? 0 : 10;
+            var z = _rig.Owner.Context.Tick / (8 * Second) % 2 == 0 ? 0 : 10;
             for (var i = 1; i < Players; i += 2)
             {
                 var state = _rig.Players[i].State;

@@ -1,7 +1,8 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Benchmarks.Creatures;
@@ -33,7 +34,7 @@ internal static class TimerFigures
         rig.Later = TimeSpan.FromHours(1) - TimeSpan.FromSeconds(90);
         Run(rig, 2 * Second);
         rig.Later = TimeSpan.FromDays(7);
-        while (rig.Owner.World.Regions.Exists(region => region.Bodiless.Timers.Count > 0))
+        while (rig.Owner.Regions.Exists(region => region.Bodiless.Timers.Count > 0))
             catchUp.AddRange(Run(rig, 1));
         catchUp.Sort();
 

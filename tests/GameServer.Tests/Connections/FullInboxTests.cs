@@ -2,7 +2,7 @@ using LiteNetLib;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Connections;

@@ -6,7 +6,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Connections;

@@ -5,7 +5,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Tests.Storage;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Connections;

@@ -9,9 +9,12 @@ using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Ticking;
-using PlanetarySurvival.Simulation.Recovery;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.GameServer.Tests.Journals;
@@ -57,7 +60,7 @@ internal sealed class JournaledServer : IAsyncDisposable
     /// <summary>The last entry.</summary>
     public ulong Number => Owned.Log.Number;
 
-    private OwnedRegion Owned => _simulation.World.Regions.Single();
+    private OwnedRegion Owned => _simulation.Regions.Single();
 
     public Task StartAsync() => Journal.StartAsync(default);
 
@@ -93,7 +96,7 @@ internal sealed class JournaledServer : IAsyncDisposable
             _simulation.ClientConnected(_connected, ticket, ConnectReason.Join);
         }
 
-        foreach (var player in _simulation.World.Players.Values)
+        foreach (var player in _simulation.Players.All)
             player.Changed = true;
         _host.Step(DateTimeOffset.UnixEpoch);
         _host.Loop.HandOut();

@@ -1,5 +1,6 @@
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.GameServer.Tests.Mesh;
 

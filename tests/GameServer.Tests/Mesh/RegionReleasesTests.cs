@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
 
 namespace PlanetarySurvival.GameServer.Tests.Mesh;
 

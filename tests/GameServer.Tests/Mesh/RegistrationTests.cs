@@ -2,7 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;

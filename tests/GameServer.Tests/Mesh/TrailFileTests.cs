@@ -1,7 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Mesh;
@@ -14,7 +14,7 @@ public sealed class TrailFileTests
         SystemPart.RequireLinux();
         var path = Path.GetTempFileName();
         await using var server = await TestServer.StartAsync(ticks: false, settings: [$"--Mesh:IncarnationFile={path}"]);
-        var (file, trail) = (server.Get<TrailFile>(), server.Get<Simulation.Simulation>().World.Trail);
+        var (file, trail) = (server.Get<TrailFile>(), server.Get<Simulation.Simulation>().Context.Trail);
         var region = new RegionView(new RegionId(0, 0, 4, 0), 1, "other", Guid.NewGuid(), null, default, false, true, false);
         var after = new MeshView(2, [], [region with { OwnerIncarnation = server.Incarnation }]);
 

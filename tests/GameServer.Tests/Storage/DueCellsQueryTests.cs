@@ -1,5 +1,5 @@
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 

@@ -2,7 +2,7 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Tests.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;

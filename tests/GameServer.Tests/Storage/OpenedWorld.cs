@@ -5,8 +5,15 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Tests.Mesh;
 using PlanetarySurvival.Samples;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
@@ -47,10 +54,10 @@ internal static class OpenedWorld
         var now = 0L;
         var time = s_time;
         await Wait.UntilAsync(Tick, "all regions are loaded");
-        Assert.Equal(0, (long)simulation.World.GroundRefused);
+        Assert.Equal(0, (long)simulation.Status.GroundRefused);
         var table = new PlayerTable(server.Get<Npgsql.NpgsqlDataSource>(), server.Name, server.Incarnation);
-        var pagedOut = await PageInAsync(simulation.World, table);
-        var lines = Describe(simulation.World, server.Get<Planet>()).Concat(pagedOut).ToList();
+        var pagedOut = await PageInAsync(simulation, table);
+        var lines = Describe(simulation, server.Get<Planet>()).Concat(pagedOut).ToList();
 
         for (var id = 1ul; id <= 3; id++)
         {
@@ -92,7 +99,7 @@ internal static class OpenedWorld
         }
 
         IEnumerable<EntityRecord> Entities() =>
-            simulation.World.Regions.SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]));
+            simulation.Regions.SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]));
 
         // Until a lease is granted, nothing moves.
         bool Tick()
@@ -102,7 +109,7 @@ internal static class OpenedWorld
             foreach (var load in simulation.Output.Requests.OfType<LoadRegion>())
                 store.Request(load);
             simulation.Output.Clear();
-            return simulation.World.Regions.Count(region => region.Lifecycle.IsLoaded) == s_regions.Length;
+            return simulation.Regions.Count(region => region.Lifecycle.IsLoaded) == s_regions.Length;
         }
     }
 
@@ -115,7 +122,7 @@ internal static class OpenedWorld
         server.Get<HostedGame>().DrainInto(server.Get<Simulation.Simulation>());
     }
 
-    private static async Task<IEnumerable<string>> PageInAsync(ServerWorld world, PlayerTable table)
+    private static async Task<IEnumerable<string>> PageInAsync(Simulation.Simulation world, PlayerTable table)
     {
         var chunks = new List<ChunkId>();
         foreach (var group in world.Regions.SelectMany(region => region.Paging.PagedOut.Groups))
@@ -127,19 +134,19 @@ internal static class OpenedWorld
         foreach (var ofRegion in chunks.GroupBy(chunk => chunk.Region(0)))
         {
             foreach (var row in await table.LoadAsync(new LoadChunks(ofRegion.Key, [.. ofRegion]), default))
-                Assert.True(world.Ground.TryTake(row.Chunk, row.Stamp, isChange: false, row.Delta));
+                Assert.True(world.Terrain.TryTake(row.Chunk, row.Stamp, isChange: false, row.Delta));
         }
 
         return chunks.Select(chunk => $"was paged out: chunk {chunk.X} {chunk.Y} {chunk.Z}").Order(StringComparer.Ordinal);
     }
 
     /// <summary>The same for a running world, without the rows of players.</summary>
-    public static IEnumerable<string> Describe(ServerWorld world, Planet planet) =>
+    public static IEnumerable<string> Describe(Simulation.Simulation world, Planet planet) =>
         world.Regions.SelectMany(region => Describe(world, planet, region)).Order(StringComparer.Ordinal);
 
-    private static IEnumerable<string> Describe(ServerWorld world, Planet planet, OwnedRegion region)
+    private static IEnumerable<string> Describe(Simulation.Simulation world, Planet planet, OwnedRegion region)
     {
-        foreach (var chunk in world.Ground.Of(region.Id))
+        foreach (var chunk in world.Terrain.Of(region.Id))
             yield return $"chunk {chunk.X} {chunk.Y} {chunk.Z}: voxels {HashVoxels(world, planet, chunk)}";
 
         foreach (var lump in Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]))
@@ -219,9 +226,9 @@ internal static class OpenedWorld
         $"items [{string.Join(' ', Enumerable.Range(0, Inventory.ItemCount).Where(i => inventory[i] > 0).Select(i => $"{i}:{inventory[i]}"))}]";
 
     // The edits on top of what the seed generates.
-    private static string HashVoxels(ServerWorld world, Planet planet, ChunkId chunk)
+    private static string HashVoxels(Simulation.Simulation world, Planet planet, ChunkId chunk)
     {
-        var (delta, voxels) = (world.Field.DeltaOf(chunk)!, new byte[2 * ChunkId.Voxels]);
+        var (delta, voxels) = (world.Terrain.Field.DeltaOf(chunk)!, new byte[2 * ChunkId.Voxels]);
         for (var i = 0; i < ChunkId.Voxels; i++)
         {
             var (x, y, z) = (chunk.X * 32 + (i & 31), chunk.Y * 32 + (i >> 5 & 31), chunk.Z * 32 + (i >> 10));

@@ -3,8 +3,11 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.Simulation.Recovery;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;

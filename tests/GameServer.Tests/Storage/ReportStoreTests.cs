@@ -1,7 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 

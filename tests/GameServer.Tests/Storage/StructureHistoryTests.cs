@@ -2,7 +2,8 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 

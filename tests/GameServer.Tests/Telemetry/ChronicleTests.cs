@@ -7,7 +7,9 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Telemetry;

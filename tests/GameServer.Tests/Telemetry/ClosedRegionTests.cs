@@ -6,7 +6,7 @@ using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.GameServer.Tests.Mesh;
 using PlanetarySurvival.GameServer.Tests.Storage;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;

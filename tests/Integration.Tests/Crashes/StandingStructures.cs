@@ -2,7 +2,7 @@ using Npgsql;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;
 

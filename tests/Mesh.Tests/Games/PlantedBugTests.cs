@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Mesh_Tests.Games;

@@ -60,8 +60,8 @@ public sealed class DisasterTests(ITestOutputHelper output)
 
         void Watch(WholeMesh mesh)
         {
-            foreach (var world in mesh.Servers.Values.Where(server => server.IsAlive).Select(server => server.World))
-                longest = world.Regions.Select(region => world.Tick - region.Durability.HeldSinceTick ?? 0).Append(longest).Max();
+            foreach (var world in mesh.Servers.Values.Where(server => server.IsAlive).Select(server => server.Simulation))
+                longest = world.Regions.Select(region => world.Context.Tick - region.Durability.HeldSinceTick ?? 0).Append(longest).Max();
             mesh.Time.After(10 * Timeline.Millisecond, () => Watch(mesh));
         }
     }

@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;

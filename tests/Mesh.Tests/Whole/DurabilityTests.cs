@@ -1,6 +1,11 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
@@ -147,13 +152,13 @@ public sealed class DurabilityTests
             mesh.DiskMicrosecondsMin = mesh.DiskMicrosecondsMax = flushMilliseconds * Timeline.Millisecond;
             mesh.Time.After(200 * Timeline.Millisecond, () => mesh.Order(new MeshCommand.Move(region.Id, region.Epoch)));
             mesh.Time.After(4 * Second, () => (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually));
-            var owner = mesh.Servers[mesh.Map.Regions[region.Id].Owner.Server].World;
+            var owner = mesh.Servers[mesh.Map.Regions[region.Id].Owner.Server].Simulation;
             for (var at = 0L; at < 4 * Second; at += 10 * Timeline.Millisecond)
             {
                 mesh.Time.After(at, () =>
                 {
-                    if (owner.Region(region.Id) is { Lifecycle.IsLogClosed: true, Lease.HasEnded: false } closed)
-                        closedTicksMax = Math.Max(closedTicksMax, owner.Tick - closed.Lifecycle.LogClosedTick);
+                    if (owner.Regions.Of(region.Id) is { Lifecycle.IsLogClosed: true, Lease.HasEnded: false } closed)
+                        closedTicksMax = Math.Max(closedTicksMax, owner.Context.Tick - closed.Lifecycle.LogClosedTick);
                 });
             }
         }));
@@ -208,7 +213,7 @@ public sealed class DurabilityTests
             mesh.Time.After(4 * Second, () =>
             {
                 var promoted = mesh.Servers[region.Backup!.Value.Server];
-                var players = promoted.World.Region(region.Id)!.Players;
+                var players = promoted.Simulation.Regions.Of(region.Id)!.Players;
                 Assert.Contains(mesh.Players, player => players.Exists(one => one.Id == player.Id) && player.AcknowledgedAt > mesh.Time.Now - Second / 2);
                 foreach (var server in mesh.Servers.Values.ToArray())
                     mesh.Kill(server, isReported: true, inTick: false, Second, losesDisk: losesItsDisk && server == promoted);
@@ -227,7 +232,7 @@ public sealed class DurabilityTests
             var mesh = new WholeMesh(seed, servers: LinkPlan.FullMeshServersMax + 4);
             Assert.Null(mesh.Run(8 * Second, storm =>
             {
-                Assert.Contains(mesh.Servers.Values, server => server.World.Peers.Count < mesh.Servers.Count - 1);
+                Assert.Contains(mesh.Servers.Values, server => server.Simulation.Context.Peers.Count < mesh.Servers.Count - 1);
                 storm.Mix(Second, [storm.KillServer, storm.Terminate, storm.Drain, storm.CutServers, storm.Reshape, storm.Relog]);
             }));
         }
@@ -368,7 +373,7 @@ public sealed class DurabilityTests
                 mesh.Order(new MeshCommand.Drain(replica.Name, Drained: true));
                 mesh.Time.After(3 * Second, () =>
                 {
-                    Assert.Empty(replica.World.Regions);
+                    Assert.Empty(replica.Simulation.Regions);
                     CutFromCoordinators(mesh, owner, stopAfter + (Second / 5));
                     mesh.Time.After(Second, () => mesh.Order(new MeshCommand.Drain(replica.Name, Drained: false)));
                     mesh.Time.After(stopAfter, replica.Terminate);
@@ -396,8 +401,8 @@ public sealed class DurabilityTests
 
         void StopOnceReleased()
         {
-            if (!mesh.Servers["game-server-0"].World.Regions.Exists(region => region.Lease.HasEnded) &&
-                !mesh.Servers["game-server-0"].World.Map.Regions.Any(region => region.IsProvisional))
+            if (!mesh.Servers["game-server-0"].Simulation.Regions.Exists(region => region.Lease.HasEnded) &&
+                !mesh.Servers["game-server-0"].Simulation.Context.Map.Regions.Any(region => region.IsProvisional))
             {
                 mesh.Time.After(Timeline.Millisecond, StopOnceReleased);
                 return;
@@ -436,7 +441,7 @@ public sealed class DurabilityTests
             mesh.Kill(mesh.Servers["game-server-0"], isReported: true, inTick: false, restartAfter: 3 * Second);
             mesh.Time.After(2 * Second, () =>
             {
-                var inMemory = mesh.Servers["game-server-1"].World.Ground.Chunks;
+                var inMemory = mesh.Servers["game-server-1"].Simulation.Terrain.Chunks;
                 Assert.All(mesh.Owned, region => Assert.True(region!.IsAuthoritative));
                 Assert.InRange(inMemory.Count, 0, mesh.Terrain.EditedChunksKept);
                 Assert.Equal(4 * perRegion, mesh.Database.Chunks.Select(row => row.Chunk).Count(chunk => chunk.Y <= ThinWorld.OldEditsY &&

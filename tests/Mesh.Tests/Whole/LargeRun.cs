@@ -1,6 +1,7 @@
 using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

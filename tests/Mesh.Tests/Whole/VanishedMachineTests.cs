@@ -1,4 +1,5 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

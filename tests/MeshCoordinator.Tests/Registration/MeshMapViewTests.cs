@@ -4,7 +4,7 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.MeshCoordinator.Tests.Mesh;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;

@@ -6,7 +6,8 @@ using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;

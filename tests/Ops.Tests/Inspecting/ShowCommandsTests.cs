@@ -1,7 +1,9 @@
 using System.Text.Json;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Structures;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Bodies;
 

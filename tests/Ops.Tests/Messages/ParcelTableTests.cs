@@ -5,7 +5,7 @@ using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Structures;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Ops.Tests.Messages;

@@ -4,8 +4,8 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Structures;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Ops.Tests.Messages;

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;

@@ -1,7 +1,8 @@
 using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Rules;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Tests.Borders;
 

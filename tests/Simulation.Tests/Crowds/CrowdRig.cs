@@ -3,7 +3,10 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Links;
 using PlanetarySurvival.Simulation.Tests.Rules;
@@ -101,7 +104,7 @@ internal sealed class CrowdRig
 
     /// <summary>The player as the server has it that may move it; null while it is between two.</summary>
     public Player? Find(PlayerId id) => Servers
-        .Select(server => server.World.Players.GetValueOrDefault(id)).FirstOrDefault(player => player is { IsFrozen: false });
+        .Select(server => server.Players.Find(id)).FirstOrDefault(player => player is { IsFrozen: false });
 
     public void Run(int ticks)
     {

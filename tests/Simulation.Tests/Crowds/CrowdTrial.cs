@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 

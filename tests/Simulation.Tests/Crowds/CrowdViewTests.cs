@@ -4,9 +4,13 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.Tests.Links;
 using PlanetarySurvival.Simulation.Tests.Rules;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
@@ -110,7 +114,7 @@ public class CrowdViewTests
         var before = player.Client.Statistics.Snapshots;
         rig.Run(5);
 
-        var view = player.State.Client!.View!;
+        var view = player.State.Client!.Feed.View!;
         var scene = rig.Servers[0].Simulation.Shown.Scene;
         Assert.InRange((player.Client.Statistics.Snapshots - before) / 5, 20, 45);
         Assert.All(crowd.Take(5), near => Assert.InRange(view.UpdateTicksOf(scene.RowOf(near.Id)!.Value)!.Value, 1, 4.5));

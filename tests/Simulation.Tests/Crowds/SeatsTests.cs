@@ -1,6 +1,8 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Streaming;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
@@ -19,7 +21,7 @@ public class SeatsTests
 
         WalkIn(rig, 120);
 
-        Assert.Equal(120, rig.Servers[0].World.Population);
+        Assert.Equal(120, rig.Servers[0].Players.Population);
     }
 
     [Fact]
@@ -31,7 +33,7 @@ public class SeatsTests
 
         var notices = WalkIn(rig, 10);
 
-        Assert.Equal(12, rig.Servers[0].World.Population);
+        Assert.Equal(12, rig.Servers[0].Players.Population);
         var stopped = rig.Walkers.Where(walker => walker.Server == 1).Select(walker => walker.Id);
         Assert.Equal(stopped, notices.Select(line => line.To).OrderBy(id => id.Value));
         Assert.All(notices, line => Assert.Contains("is full", line.Text, StringComparison.Ordinal));
@@ -44,11 +46,11 @@ public class SeatsTests
         rig.Hosts[0].Input = new() { Overload = 0.9 };
 
         Assert.Equal(3, WalkIn(rig, 3).Count);
-        Assert.Equal(0, rig.Servers[0].World.Population);
+        Assert.Equal(0, rig.Servers[0].Players.Population);
 
         rig.Hosts[0].Input = new() { Overload = 0.8 };
         rig.Run(Second);
-        Assert.Equal(3, rig.Servers[0].World.Population);
+        Assert.Equal(3, rig.Servers[0].Players.Population);
     }
 
     [Fact]
@@ -81,10 +83,10 @@ public class SeatsTests
         Assert.InRange((rig.Walkers.Sum(walker => walker.BytesReceived) - before) / 80 / 3, 12_000, 16_000);
         rig.Walkers.ForEach(walker => walker.Acts = null);
         rig.Run(5 * Second);
-        var world = rig.Servers[0].World;
-        Assert.InRange(world.Ground.Chunks.Count(), 4, 50);
-        Assert.All(world.Players.Values, player => Assert.All(
-            player.Client!.Ground, held => Assert.Equal(world.Ground.StampOf(held.Key), held.Value)));
+        var world = rig.Servers[0];
+        Assert.InRange(world.Terrain.Chunks.Count(), 4, 50);
+        Assert.All(world.Players.All, player => Assert.All(
+            player.Client!.Terrain.Chunks, held => Assert.Equal(world.Terrain.StampOf(held.Key), held.Value)));
     }
 
     /// <summary>Logs players in at the second server and lets them walk to the gathering. Returns what they are told.</summary>

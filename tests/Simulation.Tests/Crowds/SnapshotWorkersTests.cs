@@ -2,8 +2,9 @@ using System.Reflection;
 using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Snapshots;
-using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
@@ -23,10 +24,10 @@ public class SnapshotWorkersTests
     {
         var rig = Crowd(new Workers(2));
         rig.Run(30);
-        var world = rig.Servers[0].World;
+        var world = rig.Servers[0];
         var victim = new PlayerId(70);
         var history = typeof(ClientView).GetField("_own", BindingFlags.NonPublic | BindingFlags.Instance)!;
-        history.SetValue(world.Players[victim].Client!.View, null);
+        history.SetValue(world.Players[victim].Client!.Feed.View, null);
 
         Assert.Throws<NullReferenceException>(() =>
         {
@@ -34,13 +35,13 @@ public class SnapshotWorkersTests
             {
                 rig.Run(2);
             }
-            catch when (world.Trail.Freeze())
+            catch when (world.Context.Trail.Freeze())
             {
                 throw;
             }
         });
 
-        Assert.Equal(victim.Value, world.Trail.Place.Player);
+        Assert.Equal(victim.Value, world.Context.Trail.Place.Player);
     }
 
     private static CrowdRig Crowd(Workers? workers)

@@ -1,6 +1,6 @@
 using System.Reflection;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Formats;
@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Simulation.Tests.Formats;
 /// <summary><c>peer-frames.txt</c> has frames that simulated meshes have sent, one in each line, in hexadecimal.</summary>
 public sealed class PeerFrameTests
 {
-    private readonly FrameRouter _frames = new GameRig(game: null).Owner.World.Frames;
+    private readonly FrameRouter _frames = new GameRig(game: null).Owner.Context.Frames;
 
     [Fact]
     public void Every_frame_has_a_handler_and_keeps_its_recorded_bytes()

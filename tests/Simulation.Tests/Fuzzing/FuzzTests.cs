@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Tests.Fuzzing;
-using PlanetarySurvival.Simulation.Recovery;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Scenarios;
 using PlanetarySurvival.Testing;
@@ -38,7 +39,7 @@ public sealed class FuzzTests
             {
                 var frame = Mutate(kinds[random.Next(kinds.Length)], random, keptBytes: i < 20_000 ? 21 : 0);
                 if (frame.Length > 0 && random.Next(20) == 0)
-                    frame[0] = (byte)random.Next(1, victim.World.Frames.Types.Count() + 8);
+                    frame[0] = (byte)random.Next(1, victim.Context.Frames.Types.Count() + 8);
                 Survive(frame, seed, () => victim.PeerMessage(sender.Name, sender.Incarnation, frame));
                 if (i % 100 == 0)
                     Survive(frame, seed, () => Step(victim, ++tick));
@@ -134,7 +135,7 @@ public sealed class FuzzTests
 
     private static void Step(Simulation server, long tick)
     {
-        foreach (var region in server.World.Regions)
+        foreach (var region in server.Regions)
             server.LeaseAnswered(new LeaseGrant(region.Id, region.Epoch, LeaseAnswer.Granted, tick * MicrosecondsPerTick));
         server.Step(new(tick * MicrosecondsPerTick, DateTimeOffset.UnixEpoch.AddYears(56)));
         server.Output.Clear();

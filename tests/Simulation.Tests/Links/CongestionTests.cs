@@ -1,7 +1,8 @@
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Links;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Tests.Rules;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 using static PlanetarySurvival.Simulation.Tests.Links.LinkTrials;
 

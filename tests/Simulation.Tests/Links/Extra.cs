@@ -3,7 +3,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;
 
@@ -30,7 +30,7 @@ internal sealed class Extra
     /// <summary>Makes the input of a sequence.</summary>
     public Func<uint, PlayerInput> Behaviour { get; set; } = _ => default;
 
-    public Player State => _server.Simulation.World.Players[Id];
+    public Player State => _server.Simulation.Players[Id];
 
     // The transport's ids are positive.
     private int Connection => -1000 - (int)Id.Value;
@@ -39,11 +39,11 @@ internal sealed class Extra
 
     public void Step()
     {
-        if (!_server.Simulation.World.Players.TryGetValue(Id, out var player))
+        if (_server.Simulation.Players.Find(Id) is not { } player)
             return;
 
         var sequence = player.Inputs.Applied + 1;
-        var seen = new SnapshotsSeen(_server.Simulation.World.Tick, uint.MaxValue);
+        var seen = new SnapshotsSeen(_server.Simulation.Context.Tick, uint.MaxValue);
         var packet = new InputPacket(seen, _motion.Next(0, MotionKind.Gesture), sequence, [Behaviour(sequence)]);
         _server.Simulation.ClientMessage(Connection, _buffer.AsSpan(0, packet.Write(_buffer)));
     }

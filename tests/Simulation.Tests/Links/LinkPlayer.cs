@@ -8,7 +8,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;
 
@@ -64,7 +64,7 @@ internal sealed class LinkPlayer : HttpMessageHandler, IDatagramSocket
     public List<double> Lags { get; } = [];
 
     /// <summary>What its server has of it.</summary>
-    public Player State => _rig.Servers.Single(server => server.Name == Client.Server).Simulation.World.Players[Id];
+    public Player State => _rig.Servers.Single(server => server.Name == Client.Server).Simulation.Players[Id];
 
     /// <summary>One step of a player in a headset who stands and talks with its hands. The head steers the heading, as in Play.</summary>
     public void LookAround()
@@ -138,7 +138,7 @@ internal sealed class LinkPlayer : HttpMessageHandler, IDatagramSocket
 
     protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        var server = Array.Find(_rig.Servers, server => server.Simulation.World.Players.ContainsKey(Id)) ?? _rig.OwnerOf(_rig.Places[Id]);
+        var server = Array.Find(_rig.Servers, server => server.Simulation.Players.Contains(Id)) ?? _rig.OwnerOf(_rig.Places[Id]);
         var (ticket, secret) = server.TicketFor(Id, ++_session, standby: false);
         var expires = DateTimeOffset.MaxValue;
         object answer = request.RequestUri!.AbsolutePath == "/v1/tickets"

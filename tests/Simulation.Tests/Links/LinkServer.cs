@@ -2,7 +2,9 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
@@ -140,7 +142,7 @@ internal sealed class LinkServer : RigServer
         while (end.WriteDue(_datagram, now) is > 0 and var length)
             Send(length, player, end.Address);
         Send(end.WriteChallenge(_datagram, now, out var to), player, to);
-        if (Simulation.World.Tick % TicksPerReport == 0)
+        if (Simulation.Context.Tick % TicksPerReport == 0)
             Simulation.ClientPathChanged(id, ClientPath.Of(end, now));
         if (end.Ended is null && !end.HasLingered(now) && now - end.HeardAt <= SilenceMicrosMax)
             return;

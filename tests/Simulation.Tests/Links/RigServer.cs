@@ -2,7 +2,11 @@ using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Ticking;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World.Voxels;
 

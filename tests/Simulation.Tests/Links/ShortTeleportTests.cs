@@ -4,6 +4,7 @@ using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Tests.Rules;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;
 

@@ -1,6 +1,6 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Reach;
 using PlanetarySurvival.World.Voxels;

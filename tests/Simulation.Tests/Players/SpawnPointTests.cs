@@ -1,7 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Tests.Players;

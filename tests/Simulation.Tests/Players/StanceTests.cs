@@ -2,7 +2,7 @@ using System.Numerics;
 using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Reach;

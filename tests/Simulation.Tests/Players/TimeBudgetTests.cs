@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Simulation.Tests.Players;

@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Recovery;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Tests.Recovery;

@@ -1,6 +1,12 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -164,9 +170,7 @@ public class OwnedRegionTests
     /// <summary>A loaded region on a server that has nothing else.</summary>
     internal static OwnedRegion Of(RegionView view)
     {
-        var field = new VoxelField(new Planet(7, 8000), chunksMax: 1);
-        var world = new ServerWorld(view.Owner!, view.OwnerIncarnation, field, new SimulationOptions(), new OutputBuffer());
-        var region = new OwnedRegion(view, world);
+        var region = new OwnedRegion(view, new TickContext(view.Owner!, view.OwnerIncarnation, new Planet(7, 8000), new()));
         region.Lifecycle.CompleteLoad();
         return region;
     }
@@ -174,6 +178,6 @@ public class OwnedRegionTests
     private static int Flush(OwnedRegion region, GroundLedger ground, uint tick, int room = RegionLog.CopyBytesPerTick)
     {
         var entityRoom = RegionLog.CopyBytesPerTick;
-        return region.Log.Flush(region, ground, new OutputBuffer(), tick, ref entityRoom, room);
+        return region.Log.Flush(region, _ => new RegionCopy(region, ground), new OutputBuffer(), tick, ref entityRoom, room);
     }
 }

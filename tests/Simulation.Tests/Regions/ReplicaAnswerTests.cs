@@ -1,7 +1,8 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Regions;
@@ -13,8 +14,8 @@ public sealed class ReplicaAnswerTests
     [InlineData(false)]
     public void A_delayed_acknowledgement_does_not_follow_that_of_a_newer_epoch_of_its_space(bool isMerge)
     {
-        var world = new GameRig(game: null).Replica.World;
-        var (protocol, frames) = (new BackupProtocol(world), new FrameRouter());
+        var world = new GameRig(game: null).Replica;
+        var (protocol, frames) = (new BackupProtocol(world.Context, world.Regions, world.Terrain), new FrameRouter());
         protocol.Register(frames);
         var whole = RegionId.At(GameRig.Beside(5000, 5000), 0);
         var elsewhere = RegionId.At(GameRig.Beside(-5000, 5000), 0);
@@ -27,7 +28,8 @@ public sealed class ReplicaAnswerTests
 
         world.Output.Clear();
         frames.Receive("owner", Frame(newer, epoch: 2, isCopy: true));
-        world.Tick = 300;
+        while (world.Context.Tick % 3 != 0)
+            world.Context.BeginTick(default, StopPhase.Running);
         protocol.Flush();
 
         Assert.Equal([newer.Packed, elsewhere.Packed], world.Output.Entries.Select(entry => BitConverter.ToUInt64(world.Output.Bytes(entry)[1..])));

@@ -3,7 +3,10 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Edits;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -38,7 +41,7 @@ public sealed class ArrivalTests
             {
                 var gained = new MaterialAmounts();
                 Assert.True(TerrainBrush.TrySphere(Vertical.Above(top, -down), 2048, out var ball));
-                TerrainEdits.Dig(rig.Owner.World.Field, ball, byte.MaxValue, ref gained);
+                TerrainEdits.Dig(rig.Owner.Terrain.Field, ball, byte.MaxValue, ref gained);
             }
         }
 

@@ -1,7 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -96,7 +98,7 @@ public sealed class BagItemTests
 
         rig.Run(5 * ProtocolLimits.TickRate);
 
-        Assert.Equal((4u, 10u, 17ul), (player["tile"], player["iron"], rig.Owner.World.Players[player.Id].Record().Extension.MailNumber));
+        Assert.Equal((4u, 10u, 17ul), (player["tile"], player["iron"], rig.Owner.Players[player.Id].Record().Extension.MailNumber));
     }
 
     [Fact]
@@ -133,7 +135,7 @@ public sealed class BagItemTests
 
         Assert.Equal(ActionRefusal.TooSoon, player.Do(Action(PlayerActionKind.Dismantle, 0, 1)).Refusal);
         Assert.Equal(stored, rig.Entities.OrderBy(entity => entity.Body.Id));
-        Assert.All(rig.Owner.World.Regions, region => Assert.True(region.Log.IsReplicaFollowing));
+        Assert.All(rig.Owner.Regions, region => Assert.True(region.Log.IsReplicaFollowing));
         Assert.Empty(rig.Happenings.OfType<ReplicaUnreadable>());
     }
 

@@ -4,7 +4,11 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples.Cookbook;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -31,7 +35,7 @@ public sealed class CookbookTests
         Assert.Equal(ActionRefusal.NotOwner, Dig(stranger, x - 2, 30));
         Assert.Equal(ActionRefusal.NotOwner, Dig(stranger, -x / 3, 30));
         Assert.Equal(ActionRefusal.NotOwner, stranger.Do(PlayerActionKind.Build, 130, GameRig.Beside(x, 32)).Refusal);
-        Assert.Empty(rig.Owner.World.Ground.Chunks);
+        Assert.Empty(rig.Owner.Terrain.Chunks);
         Assert.Equal((ActionRefusal.None, ActionRefusal.None), (Dig(owner, 14, 30), Dig(outsider, x, 57)));
     }
 
@@ -45,7 +49,7 @@ public sealed class CookbookTests
         Assert.Contains(RegionId.At(GameRig.Beside(2100, 30)), rig.Owner.Status.WantedForWork);
 
         var off = LeaderAdvice.None with { Isolations = [new(default, default, "BeforeAction Protect", "off", false)] };
-        rig.Owner.MapChanged(rig.Owner.World.Map.With(off));
+        rig.Owner.MapChanged(rig.Owner.Context.Map.With(off));
         Assert.Equal(ActionRefusal.None, Dig(player, 2032, 30));
     }
 
@@ -61,7 +65,7 @@ public sealed class CookbookTests
         Assert.Equal(ActionRefusal.NotCarried, player.Perform(new Lob(default)));
         rig.RunUntil(() => rig.Entities.Count() == 1);
 
-        Assert.Equal(isBlown ? [-1, 0] : [], rig.Owner.World.Ground.Chunks.Select(chunk => chunk.X).Distinct().Order());
+        Assert.Equal(isBlown ? [-1, 0] : [], rig.Owner.Terrain.Chunks.Select(chunk => chunk.X).Distinct().Order());
         Assert.Equal(0u, player.State.Inventory.Total);
     }
 

@@ -2,7 +2,10 @@ using System.Diagnostics;
 using System.Text.RegularExpressions;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -134,7 +137,7 @@ public sealed class FaultyHandlerTests
     {
         var rig = Rig(_ => { });
         var player = rig.Join(GameRig.Beside(10, 10));
-        var map = rig.Owner.World.Map;
+        var map = rig.Owner.Context.Map;
 
         rig.Owner.MapChanged(map.With(LeaderAdvice.None with { Isolations = [new(default, default, "OnAction<Poke>", "off", false)] }));
         Assert.Equal(ActionRefusal.Impossible, player.Perform(new Poke(0)));

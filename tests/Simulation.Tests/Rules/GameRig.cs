@@ -5,9 +5,17 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Ticking;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Gameplay;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
@@ -114,17 +122,17 @@ internal sealed class GameRig
     {
         get
         {
-            var all = Owner.World.Regions
+            var all = Owner.Regions
                 .SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row])).ToList();
             Parcels.AddTo(all);
             return all;
         }
     }
 
-    public IEnumerable<GameTimer> Timers => Owner.World.Regions.SelectMany(region => region.Bodiless.Timers.All.ToArray());
+    public IEnumerable<GameTimer> Timers => Owner.Regions.SelectMany(region => region.Bodiless.Timers.All.ToArray());
 
     public IEnumerable<Message> Messages =>
-        Owner.World.Regions.SelectMany(region => region.Bodiless.Messages.All.ToArray()).Select(pending => pending.Message);
+        Owner.Regions.SelectMany(region => region.Bodiless.Messages.All.ToArray()).Select(pending => pending.Message);
 
     /// <summary>A place in each of the regions that named entities are in.</summary>
     public static WorldPosition[] Core =>
@@ -176,7 +184,7 @@ internal sealed class GameRig
         var player = new RigPlayer(this, Players.Count + 1, showsGame ? Game : null);
         var stock = new Stock();
         foreach (var (item, units) in items)
-            stock[Owner.World.Content.ItemNamed(item).Id] = units;
+            stock[Owner.Context.Content.ItemNamed(item).Id] = units;
         _rows[player.Id] = new PlayerLoad(
             player.Connection, player.Id, 1, LoadOutcome.Claimed, 1, RegionId.At(place, 0), place, stock.Inventory, new Progress(0, ulong.MaxValue))
         {
@@ -188,7 +196,7 @@ internal sealed class GameRig
     /// <summary>Waits until a player has left the world, and logs it in from its row, or as if that had another place.</summary>
     public RigPlayer Rejoin(RigPlayer former, WorldPosition? place = null)
     {
-        RunUntil(() => !Owner.World.Players.ContainsKey(former.Id), seconds: 120);
+        RunUntil(() => !Owner.Players.Contains(former.Id), seconds: 120);
         _rows[former.Id] = _rows[former.Id] with { Place = place ?? _rows[former.Id].Place };
         return Connect(new RigPlayer(this, Players.Count + 1, Game) { Id = former.Id });
     }
@@ -235,7 +243,7 @@ internal sealed class GameRig
         var (began, allocated) = (Stopwatch.GetTimestamp(), GC.GetAllocatedBytesForCurrentThread());
         OwnerHost.Step(date);
         var (time, bytes) = (Stopwatch.GetElapsedTime(began), GC.GetAllocatedBytesForCurrentThread() - allocated);
-        LastTick = (time, bytes, Owner.Output.Requests.Count > 0 || Owner.World.Regions.Exists(region => region.Durability.CheckpointTick == Owner.World.Tick));
+        LastTick = (time, bytes, Owner.Output.Requests.Count > 0 || Owner.Regions.Exists(region => region.Durability.CheckpointTick == Owner.Context.Tick));
         OwnerHost.Loop.HandOut();
         _replica.Tick(now, date);
     }

@@ -2,9 +2,12 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -112,9 +115,9 @@ public sealed class GameToolTests
         var neighbour = RegionId.At(place).Packed;
         byte[] header = [EntitiesCover.Kind, .. BitConverter.GetBytes(neighbour), .. BitConverter.GetBytes(1L)];
 
-        rig.Replica.World.Frames.Receive("owner", [.. header, 0, .. BitConverter.GetBytes(covered.Packed)]);
+        rig.Replica.Context.Frames.Receive("owner", [.. header, 0, .. BitConverter.GetBytes(covered.Packed)]);
         Assert.False(copies.IsComplete(place, covered), "The list itself has not come.");
-        rig.Replica.World.Frames.Receive("owner", [.. header, 1, .. BitConverter.GetBytes(covered.Packed)]);
+        rig.Replica.Context.Frames.Receive("owner", [.. header, 1, .. BitConverter.GetBytes(covered.Packed)]);
         Assert.True(copies.IsComplete(place, covered));
         Assert.False(copies.IsComplete(place, RegionId.At(GameRig.Beside(1, -1))));
         rig.Run(3 * ProtocolLimits.TickRate);

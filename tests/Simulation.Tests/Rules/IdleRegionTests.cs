@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 
@@ -12,7 +13,7 @@ public sealed class IdleRegionTests
 
     public IdleRegionTests() => _rig.Run(121);
 
-    private OwnedRegion Region => _rig.Owner.World.Region(RegionId.At(Storage.Centre))!;
+    private OwnedRegion Region => _rig.Owner.Regions.Of(RegionId.At(Storage.Centre))!;
 
     [Fact]
     public void A_region_runs_in_every_tick_only_while_a_player_is_near()
@@ -36,7 +37,7 @@ public sealed class IdleRegionTests
         Region.Entities.Remove(Storage.Body.Id);
         _rig.Run(1);
         Assert.Equal(Region.Log.Number, Region.Log.Journaled);
-        Assert.Equal(0, _rig.Owner.World.Structures.Count);
+        Assert.Equal(0, _rig.Owner.Solids.Count);
     }
 
     [Fact]
@@ -44,13 +45,13 @@ public sealed class IdleRegionTests
     {
         Assert.NotNull(Region.IdleAtNumber);
         _rig.OwnerHost.RenewsLeases = false;
-        _rig.RunUntil(() => _rig.Owner.World.Now >= Region.Lease.Deadline.Microseconds);
+        _rig.RunUntil(() => _rig.Owner.Context.Now >= Region.Lease.Deadline.Microseconds);
         Assert.False(Region.IsAuthoritative);
     }
 
     private int TicksRunInRound() => Enumerable.Range(0, (int)IdleRegions.TicksPerRound).Count(_ =>
     {
         _rig.Run(1);
-        return _rig.Owner.World.DueRegions.Contains(Region);
+        return _rig.Owner.Regions.Due.Contains(Region);
     });
 }

@@ -3,7 +3,9 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 
@@ -112,15 +114,15 @@ public sealed class LeavingTests
             var rig = new GameRig(game);
             var player = rig.Join(GameRig.Beside(1, 30));
             player.Input = new PlayerInput(0, sbyte.MaxValue, 49152, 0, PlayerButtons.Run);
-            rig.RunUntil(() => player.State.Transfer is not null);
+            rig.RunUntil(() => player.State.Crossing.Transfer is not null);
             rig.Run(ticks);
 
             player.Leave();
             rig.Run(3 * Second);
 
-            var isInGame = rig.Owner.World.Players.GetValueOrDefault(player.Id)?.IsInGame;
+            var isInGame = rig.Owner.Players.Find(player.Id)?.IsInGame;
             Assert.Equal((ticks, 1, true), (ticks, rig.Lines.Count(), isInGame));
-            rig.RunUntil(() => rig.Owner.World.Players.Count == 0, seconds: 5);
+            rig.RunUntil(() => rig.Owner.Players.Count == 0, seconds: 5);
         }
     }
 
@@ -194,7 +196,7 @@ public sealed class LeavingTests
                 rig.Run(1);
             }
 
-            return rig.Players.FindAll(player => rig.Owner.World.Players.ContainsKey(player.Id));
+            return rig.Players.FindAll(player => rig.Owner.Players.Contains(player.Id));
         }
     }
 

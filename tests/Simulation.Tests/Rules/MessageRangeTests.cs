@@ -2,9 +2,11 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -112,7 +114,7 @@ public sealed class MessageRangeTests
         var rig = new GameRig(game, [box.ExpiringAt((uint)DateTimeOffset.UnixEpoch.AddYears(56).AddHours(1).ToUnixTimeSeconds())]);
         rig.Join(GameRig.Beside(10, 10), items: ("brick", 3)).Perform(new Act());
         rig.RunUntil(() => KnocksOf(rig, Box) == 1 && !rig.Messages.Any());
-        var records = rig.Owner.World.Regions.Single(region => region.Entities.TryGet(Box, out _)).Bodiless;
+        var records = rig.Owner.Regions.Single(region => region.Entities.TryGet(Box, out _)).Bodiless;
         var stone = new Pile(game.Content.ItemNamed("stone").Id, 1_000_000, Expiry.Never);
         for (var id = 1000UL; records.Owed.Count < OwedItems.CountMax; id++)
             records.Restore(new OwedItems(new BodyId(id), GameRig.Beside(300, 300), stone));
@@ -136,7 +138,7 @@ public sealed class MessageRangeTests
         }));
         var absent = rig.Join(GameRig.Beside(-900, -900));
         absent.Leave();
-        rig.RunUntil(() => !rig.Owner.World.Players.ContainsKey(absent.Id), seconds: 120);
+        rig.RunUntil(() => !rig.Owner.Players.Contains(absent.Id), seconds: 120);
         var sender = rig.Join(GameRig.Beside(900, 900), items: ("brick", 100));
 
         for (var i = 0; i < 4; i++)

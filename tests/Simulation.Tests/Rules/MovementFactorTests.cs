@@ -4,6 +4,7 @@ using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
@@ -48,7 +49,7 @@ public sealed class MovementFactorTests
             predicted.Predict(field);
             speeds.Add((int)Math.Round(predicted.Body.Velocity.Length()));
             var packet = new byte[InputPacket.SizeMax];
-            var seen = default(SnapshotsSeen).With(rig.Owner.World.Tick - DelayTicks);
+            var seen = default(SnapshotsSeen).With(rig.Owner.Context.Tick - DelayTicks);
             var length = new InputPacket(seen, QuantisedPose.Standing, inputs.Made, [inputs[inputs.Made]]).Write(packet);
             wire.Enqueue((tick + DelayTicks, () => rig.Owner.ClientMessage(player.Connection, packet.AsSpan(0, length))));
         }

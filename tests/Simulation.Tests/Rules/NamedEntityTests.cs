@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 

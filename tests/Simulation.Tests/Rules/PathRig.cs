@@ -1,7 +1,10 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Rules;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;
@@ -91,7 +94,7 @@ internal sealed class PathRig(double siteX = 100, double siteZ = 100)
         {
             var (from, to) = (Vertical.Above(At(fromX, z), -depth), Vertical.Above(At(toX, z), -depth));
             Assert.True(TerrainBrush.TryCapsule(from, to, 5 * WorldPosition.UnitsPerMetre / 2, out var brush));
-            TerrainEdits.Dig(Rig.Owner.World.Field, brush, strength: 255, ref gained);
+            TerrainEdits.Dig(Rig.Owner.Terrain.Field, brush, strength: 255, ref gained);
         }
     }
 

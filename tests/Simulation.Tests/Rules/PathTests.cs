@@ -1,8 +1,9 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 
@@ -35,7 +36,7 @@ public sealed class PathTests
             var site = new PathRig();
             site.WithWalls("wall", (-8, -16), (-8, 0), (8, 0), (8, -16)).WithWalker(0, -2, site.At(0, 5)).Start();
             site.RunUntil(PathStatus.Arrived, seconds: 11);
-            return (site.Rig.Owner.World.Tick, site.Walker.Body.X);
+            return (site.Rig.Owner.Context.Tick, site.Walker.Body.X);
         }
     }
 
@@ -247,23 +248,24 @@ public sealed class PathTests
     [Fact]
     public void Searches_keep_to_the_budget_and_a_failed_one_is_not_repeated_at_once()
     {
-        var world = _site.WithWalls("wall", Yard).Start().Rig.Owner.World;
-        var footing = new Footing(world.Field, world.Structures);
-        var (planner, route) = (new PathPlanner(world, footing), new Route());
+        var world = _site.WithWalls("wall", Yard).Start().Rig.Owner;
+        var footing = new Footing(world.Terrain.Field, world.Solids);
+        var (planner, route) = (new PathPlanner(world.Context, footing), new Route());
         var (feet, goal) = (DoubleVector.From(_site.At(0, -8)), DoubleVector.From(_site.At(0, 0)));
 
         for (var tick = 0; tick < 7 * ProtocolLimits.TickRate; tick++)
         {
             var before = footing.Nodes;
-            if (route.StatusFor(feet, goal, ++world.Tick) == PathStatus.NoWay)
+            world.Context.BeginTick(default, StopPhase.Running);
+            if (route.StatusFor(feet, goal, world.Context.Tick) == PathStatus.NoWay)
                 route.End();
-            route.Order(goal, metresPerSecond: 5, world.Tick);
+            route.Order(goal, metresPerSecond: 5, world.Context.Tick);
             planner.Offer(route, feet);
             planner.Step();
             Assert.InRange(footing.Nodes - before, 0, PathPlanner.NodesPerTick + 100);
         }
 
-        Assert.Equal(PathStatus.NoWay, route.StatusFor(feet, goal, world.Tick));
+        Assert.Equal(PathStatus.NoWay, route.StatusFor(feet, goal, world.Context.Tick));
         Assert.InRange(footing.Nodes, GameContext.PathNodesMax, GameContext.PathNodesMax * 1.25);
     }
 }

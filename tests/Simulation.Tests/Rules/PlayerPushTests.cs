@@ -4,7 +4,8 @@ using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 

@@ -6,7 +6,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 
@@ -50,7 +50,7 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
     public Action<byte[]>? Received { get; set; }
 
     /// <summary>What the server has of it.</summary>
-    public Player State => rig.Owner.World.Players[Id];
+    public Player State => rig.Owner.Players[Id];
 
     public bool IsWelcomed { get; private set; }
 
@@ -59,7 +59,7 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
     public BodyState[] Bodies => _world.Bodies.ToArray();
 
     /// <summary>The units of an item that it carries.</summary>
-    public uint this[string item] => new Stock(_last.Inventory, Components.Bag)[rig.Owner.World.Content.ItemNamed(item).Id];
+    public uint this[string item] => new Stock(_last.Inventory, Components.Bag)[rig.Owner.Context.Content.ItemNamed(item).Id];
 
     public TComponent Own<TComponent>()
         where TComponent : unmanaged => Read<TComponent>(Id);

@@ -3,7 +3,9 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -224,7 +226,7 @@ public sealed class SurvivalTests
         rig.Run(4 * Second);
 
         Assert.Equal((false, DenyReason.Version), (old.IsWelcomed, old.Denied));
-        Assert.Equal([current.Id], rig.Owner.World.Players.Keys);
+        Assert.Equal([current.Id], rig.Owner.Players.Ids);
     }
 
     [Fact]
@@ -238,7 +240,7 @@ public sealed class SurvivalTests
         for (var tick = 0; tick < 15 * Second; tick++)
         {
             // It survives, so that it goes on being bitten.
-            rig.Owner.World.Players[player.Id].Game.Components = [];
+            rig.Owner.Players[player.Id].Game.Components = [];
             player.Input = Forward with { Yaw = (ushort)(tick * 300) };
             rig.Run(1);
             if (tick > 10 * Second && !rig.LastTick.HasCheckpointOrRequest)

@@ -2,11 +2,13 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
-using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.Tests.Scenarios;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
@@ -25,10 +27,9 @@ public sealed class TownTests
     public void Networks_are_whole_however_far_their_layout_has_come(int ticks)
     {
         var town = Town(700, metres: 250);
-        var world = new GameRig(GameDefinition.Of<Survival>(), town).Owner.World;
-        var copies = new EntityCopies(world, new Vicinity(world, new GhostExchange(world)));
-        var networks = new MachineNetworks(world, new KnownStructures(world, copies), new Access(world));
-        var expected = BaseLayout.Connect(town.Select(one => (one.KindIn(world.Content)!, one.Body, one.Owner)), (_, _) => false);
+        var world = new GameRig(GameDefinition.Of<Survival>(), town).Owner;
+        var networks = Networks(world, new Access(world.Context));
+        var expected = BaseLayout.Connect(town.Select(one => (one.KindIn(world.Context.Content)!, one.Body, one.Owner)), (_, _) => false);
 
         for (var i = 0; i < MachineNetworks.BacklogDelayTicks + ticks; i++)
             networks.Step();
@@ -37,7 +38,7 @@ public sealed class TownTests
         Assert.All(expected, members =>
         {
             var last = town[members[^1].Structure].Body;
-            var part = networks.Of(world.Region(RegionId.At(last.Place))!, last.Id)!;
+            var part = networks.Of(world.Regions.Of(RegionId.At(last.Place))!, last.Id)!;
             Assert.Equal(members.Select(member => town[member.Structure].Body.Id), part.Structures.ToArray().Select(one => one.Body.Id));
         });
     }
@@ -90,7 +91,7 @@ public sealed class TownTests
         mesh.Run(100);
         Assert.Equal(100, Known());
 
-        int Known() => mesh.Servers.Values.Min(server => server.World.Structures.Count);
+        int Known() => mesh.Servers.Values.Min(server => server.Simulation.Solids.Count);
     }
 
     [Theory]
@@ -107,13 +108,13 @@ public sealed class TownTests
         var heir = mesh.Servers[view.Backup!];
 
         mesh.Kill(view.Owner!);
-        mesh.RunUntil(() => heir.World.Regions.Count(one => one.IsAuthoritative) >= mesh.Regions.Count() - 1);
-        Assert.False(heir.World.Region(region)!.IsAuthoritative);
+        mesh.RunUntil(() => heir.Simulation.Regions.Count(one => one.IsAuthoritative) >= mesh.Regions.Count() - 1);
+        Assert.False(heir.Simulation.Regions.Of(region)!.IsAuthoritative);
         if (heirStops)
             heir.Terminate();
         mesh.Run(90);
 
-        Assert.Equal(600, heir.World.Structures.Count);
+        Assert.Equal(600, heir.Simulation.Solids.Count);
         Assert.Equal(heirStops, mesh.Database.Notes[region].Use == JournalUse.None);
         Assert.Equal(0, mesh.Replays);
     }
@@ -123,19 +124,18 @@ public sealed class TownTests
     [InlineData(true)]
     public void With_nobody_near_only_the_friend_lists_that_grant_a_connection_stay_polled(bool areFriends)
     {
-        var world = new GameRig(GameDefinition.Of<Survival>(), Town(100, metres: 40)).Owner.World;
-        var copies = new EntityCopies(world, new Vicinity(world, new GhostExchange(world)));
-        var access = new Access(world);
-        var networks = new MachineNetworks(world, new KnownStructures(world, copies), access);
+        var world = new GameRig(GameDefinition.Of<Survival>(), Town(100, metres: 40)).Owner;
+        var access = new Access(world.Context);
+        var networks = Networks(world, access);
         PlayerId[] granting = areFriends ? [new(1)] : [];
 
         for (var second = 0; second < MachineNetworks.BacklogDelayTicks + 75; second++)
         {
-            world.Now += 1_000_000;
+            world.Context.AdvanceClock(world.Context.Now + 1_000_000);
             access.Step();
             networks.Step();
             networks.WantFriendLists([]);
-            access.Loaded([.. access.Owners], granting.ToLookup(owner => owner, _ => new PlayerId(2)), world.Now);
+            access.Loaded([.. access.Owners], granting.ToLookup(owner => owner, _ => new PlayerId(2)), world.Context.Now);
         }
 
         Assert.Equal(granting, access.Owners);
@@ -149,7 +149,7 @@ public sealed class TownTests
         WorldPosition[] corners = [.. from x in sides from z in sides select GameRig.Beside(x, z)];
         var rig = new GameRig(GameDefinition.Of<Survival>(), Enumerable.Range(0, corners.Length * each).Select(
             i => LockedHabitat.Built((ulong)i + 1, "storage", corners[i / each].Offset(i % each * 100, 0, 0), owner: 1)));
-        var regions = rig.Owner.World.Regions;
+        var regions = rig.Owner.Regions;
         var inhabited = rig.Join(GameRig.Beside(-100, -100)).State.Region;
         var before = regions.ToDictionary(region => region, region => region.Log.Number);
 
@@ -159,7 +159,7 @@ public sealed class TownTests
         Assert.InRange(Logged(inhabited), 100, each + 10);
         Assert.All(regions.Except([inhabited]), region => Assert.InRange(Logged(region), 1, Logged(inhabited) / 2));
         rig.Run(20);
-        Assert.All(corners.Select(corner => rig.Owner.World.Region(RegionId.At(corner))!), region =>
+        Assert.All(corners.Select(corner => rig.Owner.Regions.Of(RegionId.At(corner))!), region =>
         {
             Assert.InRange(Logged(region), each, each + 50);
             Assert.Equal(region.Log.Number, region.Log.Journaled);
@@ -172,10 +172,10 @@ public sealed class TownTests
     public void A_search_for_entities_reads_only_the_regions_around_it()
     {
         var door = LockedHabitat.Built(1, "door", GameRig.Beside(1, 500), owner: 1);
-        var world = new GameRig(GameDefinition.Of<Survival>(), [door]).Owner.World;
-        var ghosts = new GhostExchange(world);
-        var copies = new EntityCopies(world, new Vicinity(world, ghosts));
-        var surroundings = new Surroundings(world, ghosts, copies, new LagCompensation(world, new Scene()));
+        var world = new GameRig(GameDefinition.Of<Survival>(), [door]).Owner;
+        var (ghosts, copies) = Borders(world);
+        var past = new LagCompensation(world.Context, new Scene());
+        var surroundings = new Surroundings(world.Context, world.Regions, world.Players, ghosts, copies, past);
 
         Assert.Empty(surroundings.EntitiesAround(GameRig.Beside(-600, 500)));
         Assert.Single(surroundings.EntitiesAround(GameRig.Beside(-78, 500)));
@@ -188,5 +188,18 @@ public sealed class TownTests
         return [.. Enumerable.Range(1, structures).Select(i => LockedHabitat.Built(
             (ulong)i, Kinds[i % Kinds.Length], GameRig.Beside(5 + random.NextDouble() * metres, 5 + random.NextDouble() * metres),
             owner: (ulong)random.Next(1, 3)))];
+    }
+
+    private static (GhostExchange Ghosts, EntityCopies Copies) Borders(Simulation server)
+    {
+        var ghosts = new GhostExchange(server.Context, server.Regions, server.Players);
+        return (ghosts, new EntityCopies(server.Context, server.Regions, new Vicinity(server.Players, ghosts)));
+    }
+
+    private static MachineNetworks Networks(Simulation server, Access access)
+    {
+        var (context, regions) = (server.Context, server.Regions);
+        var structures = new KnownStructures(context, regions, server.Solids, Borders(server).Copies);
+        return new MachineNetworks(context, regions, structures, access, new EntityLists(context, regions));
     }
 }

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 

@@ -2,8 +2,10 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -26,7 +28,7 @@ public sealed class WaitingTests
     {
         var rig = Rig(c => c.Post(Bell, new Ring(1000), at: c.Now));
         rig.Join(Meadow).Perform(new Act());
-        var map = rig.Owner.World.Map;
+        var map = rig.Owner.Context.Map;
         _isBroken = !isOff;
         var off = new Isolation(default, default, "OnMessage<Ring, Rings>", "off", false);
         rig.Owner.MapChanged(map.With(LeaderAdvice.None with { Isolations = isOff ? [off] : [] }));
@@ -89,7 +91,7 @@ public sealed class WaitingTests
 
         rig.Join(Meadow).Perform(new Act());
         rig.Run(4 * Second);
-        var region = rig.Owner.World.Region(RegionId.At(GameRig.Beside(x, 10)))!;
+        var region = rig.Owner.Regions.Of(RegionId.At(GameRig.Beside(x, 10)))!;
         Assert.Equal((1, 1), (region.Bodiless.Timers.Count, rig.Timers.Count()));
         rig.Run(Second + 5);
 
@@ -164,9 +166,9 @@ public sealed class WaitingTests
         rig.RunUntil(() => !rig.Messages.Any());
 
         Assert.Equal(ActionRefusal.None, player.Perform(new Act()));
-        var litTick = rig.Owner.World.Tick;
+        var litTick = rig.Owner.Context.Tick;
         rig.RunUntil(() => rig.All<Rings>().Single().Value.Count == 1);
-        Assert.InRange(rig.Owner.World.Tick - litTick, 2.8 * Second, 3 * Second);
+        Assert.InRange(rig.Owner.Context.Tick - litTick, 2.8 * Second, 3 * Second);
 
         var late = rig.Join(GameRig.Beside(-900, -900));
         rig.Run(10 * Second);

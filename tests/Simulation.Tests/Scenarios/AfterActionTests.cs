@@ -1,6 +1,8 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World.Bodies;
 

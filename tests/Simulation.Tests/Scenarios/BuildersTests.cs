@@ -2,7 +2,8 @@ using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
@@ -132,7 +133,7 @@ public class BuildersTests
         structures.Stand(seen.Id, Storage, seen.Place, seen.Rotation);
         var begun = client.Last;
         var (body, inventory, progress) = (begun.Body, begun.Inventory, begun.Progress);
-        var field = mesh.Acting().First().World.Field;
+        var field = mesh.Acting().First().World.Terrain.Field;
         var south = new PlayerInput(0, 127, 32768, 0, 0);
         client.Behaviour = _ => south;
         mesh.Run(180);

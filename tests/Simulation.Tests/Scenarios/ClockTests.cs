@@ -25,7 +25,7 @@ public sealed class ClockTests
         Run();
 
         void Run() => mesh.Run(270, () => Assert.All(
-            mesh.Acting(), owned => Assert.InRange(SecondsOff(mesh, mesh.Servers[owned.World.Server]), -0.2, 0.2)));
+            mesh.Acting(), owned => Assert.InRange(SecondsOff(mesh, mesh.Servers[owned.World.Context.Server]), -0.2, 0.2)));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Crafting;
 

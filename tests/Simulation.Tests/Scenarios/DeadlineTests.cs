@@ -2,8 +2,8 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World.Bodies;
 
@@ -105,7 +105,7 @@ public sealed class DeadlineTests
 
     private static WorldPosition Somewhere(int index) => WorldPosition.FromMetres(index % 6 * 4000 - 9000, -8000, index / 6 * 4000 - 9000);
 
-    private bool IsActive(WorldPosition place) => _mesh.Servers.Values.First().World.Map.RegionAt(place) is not null;
+    private bool IsActive(WorldPosition place) => _mesh.Servers.Values.First().Simulation.Context.Map.RegionAt(place) is not null;
 
     private void Store(EntityRecord entity)
     {

@@ -1,8 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Borders;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Streaming;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -95,7 +96,7 @@ public class DiggersTests
         var forgotten = 0;
         foreach (var (world, copy, _) in Copies(mesh).ToArray())
         {
-            world.Ground.Forget(copy);
+            world.Terrain.Forget(copy);
             forgotten++;
         }
 
@@ -106,8 +107,8 @@ public class DiggersTests
         Assert.True(forgotten > 3 && copies.Length > 3, $"{forgotten} copies were forgotten, {copies.Length} are there");
         Assert.All(copies, one =>
         {
-            Assert.Equal(one.Owner.Ground.StampOf(one.Chunk), one.World.Ground.StampOf(one.Chunk));
-            Assert.Equal(one.Owner.Ground.Encode(one.Chunk), one.World.Ground.Encode(one.Chunk));
+            Assert.Equal(one.Owner.Terrain.StampOf(one.Chunk), one.World.Terrain.StampOf(one.Chunk));
+            Assert.Equal(one.Owner.Terrain.Encode(one.Chunk), one.World.Terrain.Encode(one.Chunk));
         });
     }
 
@@ -125,15 +126,15 @@ public class DiggersTests
                 continue;
 
             // All stand beside it, in its region.
-            foreach (var player in world.Players.Values.ToArray())
+            foreach (var player in world.Players.All.ToArray())
             {
-                world.Remove(player);
+                world.Players.Remove(player);
                 var beside = new Player(player.Id, player.Name, player.Session, player.Epoch + 1, region)
                 {
                     Body = player.Body with { Position = lump.Body.Place.RelativeTo(region.Origin) + new System.Numerics.Vector3(0.8f, 0.3f, 0) },
                 };
                 beside.Inputs.Reset(player.Inputs.Applied, QuantisedPose.Standing);
-                world.Restore(beside);
+                world.Players.Restore(beside);
             }
         }
 
@@ -212,25 +213,25 @@ public class DiggersTests
         foreach (var (world, region) in mesh.Acting())
         {
             foreach (var (chunk, _) in near.Where(chunk => chunk.Key.Region() == region.Id))
-                Assert.True(client.Ground.Encode(chunk).SequenceEqual(world.Ground.Encode(chunk)), $"{mesh.At}: {client.Id} has other ground in {chunk}");
+                Assert.True(client.Ground.Encode(chunk).SequenceEqual(world.Terrain.Encode(chunk)), $"{mesh.At}: {client.Id} has other ground in {chunk}");
         }
     }
 
     /// <summary>What servers have of the ground of others.</summary>
-    private static IEnumerable<(ServerWorld World, ChunkId Chunk, ServerWorld Owner)> Copies(Scenario mesh) =>
+    private static IEnumerable<(Simulation World, ChunkId Chunk, Simulation Owner)> Copies(Scenario mesh) =>
         from owned in mesh.Acting()
         from node in mesh.Servers.Values
-        where node.Simulation.World != owned.World
-        from chunk in node.Simulation.World.Ground.Of(owned.Region.Id)
-        select (node.Simulation.World, chunk, owned.World);
+        where node.Simulation != owned.World
+        from chunk in node.Simulation.Terrain.Of(owned.Region.Id)
+        select (node.Simulation, chunk, owned.World);
 
     internal static SortedDictionary<ChunkId, ulong> Ground(Scenario mesh)
     {
         var ground = new SortedDictionary<ChunkId, ulong>();
         foreach (var (world, region) in mesh.Acting())
         {
-            foreach (var chunk in world.Ground.Of(region.Id))
-                ground.Add(chunk, world.Ground.StampOf(chunk));
+            foreach (var chunk in world.Terrain.Of(region.Id))
+                ground.Add(chunk, world.Terrain.StampOf(chunk));
         }
 
         return ground;

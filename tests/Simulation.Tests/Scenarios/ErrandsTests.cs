@@ -2,7 +2,9 @@ using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 

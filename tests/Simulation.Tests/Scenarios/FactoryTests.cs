@@ -1,7 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.Borders;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -108,7 +110,7 @@ public class FactoryTests
 
         AssertMade(factory, iron: 6400, secondsBehind + secondsLate + 11);
 
-        string ServerOf(ulong structure) => mesh.Acting().Single(owned => owned.Region.Entities.TryGet(new(structure), out _)).World.Server;
+        string ServerOf(ulong structure) => mesh.Acting().Single(owned => owned.Region.Entities.TryGet(new(structure), out _)).World.Context.Server;
     }
 
     [Fact]

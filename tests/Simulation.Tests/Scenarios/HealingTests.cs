@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.Simulation.Players;
 using Isolation = PlanetarySurvival.MeshCoordinator.Mesh.Isolation;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -73,8 +74,8 @@ public sealed class HealingTests
 
         bool IsExcludedWithBug()
         {
-            var world = _mesh.Servers[First].World;
-            world.Trail.Moved = () => bug.Check(world);
+            var world = _mesh.Servers[First].Simulation;
+            world.Context.Trail.Moved = () => bug.Check(world);
             return ExclusionOf(First) is not null;
         }
     }
@@ -98,7 +99,7 @@ public sealed class HealingTests
     public void Trials_of_deadly_state_come_ever_later_and_take_no_bystander_down(bool isPlayer)
     {
         var (victim, others) = (_players[0], _players[1..]);
-        var region = victim.Server!.World.Players[victim.Id].Region.Id;
+        var region = victim.Server!.Simulation.Players[victim.Id].Region.Id;
         _mesh.Mesh.Poison = new Poison(isPlayer ? new WorldPart(Player: victim.Id) : new WorldPart(region), FaultKind.Crashed);
         RunUntil(() => Deaths == 2, seconds: 10);
         var diedAt = new List<uint> { _mesh.Tick };
@@ -152,8 +153,8 @@ public sealed class HealingTests
 
         bool IsIsolatedWithBugEverywhere()
         {
-            foreach (var world in _mesh.Servers.Values.Select(server => server.World))
-                world.Trail.Moved = () => bug.Check(world);
+            foreach (var world in _mesh.Servers.Values.Select(server => server.Simulation))
+                world.Context.Trail.Moved = () => bug.Check(world);
             return _mesh.Mesh.Isolations.Length > 0;
         }
     }
@@ -164,7 +165,7 @@ public sealed class HealingTests
     public void What_an_operator_has_isolated_stays_through_pauses_elections_and_builds(bool isPlayer)
     {
         var victim = _players[0];
-        var part = isPlayer ? new WorldPart(Player: victim.Id) : new WorldPart(victim.Server!.World.Players[victim.Id].Region.Id);
+        var part = isPlayer ? new WorldPart(Player: victim.Id) : new WorldPart(victim.Server!.Simulation.Players[victim.Id].Region.Id);
         _mesh.Mesh.Order(new MeshCommand.Isolate(new Isolation(part, Isolation.Ordered)));
         _mesh.Run(2 * Second);
         var safe = victim.SafeMax;

@@ -1,7 +1,7 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.World.Bodies;
 

@@ -1,6 +1,8 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -42,7 +44,7 @@ public sealed class LocalTransferTests
     {
         LeaveInAnOutage();
 
-        var checkpoint = Checkpoints.Take(Source, _mesh.Servers[Source.View.Owner!].World, allPlayers: false)!;
+        var checkpoint = Checkpoints.Take(Source, Source.Context, _mesh.Servers[Source.View.Owner!].Simulation.Terrain, allPlayers: false)!;
 
         Assert.Equal(_client.Id, Assert.Single(checkpoint.Players).Player);
     }

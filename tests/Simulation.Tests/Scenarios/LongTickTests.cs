@@ -1,8 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.Actions;
-using PlanetarySurvival.Simulation.Borders;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Gameplay;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -67,7 +68,7 @@ public class LongTickTests
         DigWithStall(() => StallOn(ChunkCopy.Kind), isAcrossBorder: false);
 
         foreach (var (chunk, stamp) in DiggersTests.Ground(_mesh))
-            Assert.All(_mesh.Servers.Values, node => Assert.Equal(stamp, node.Simulation.World.Ground.StampOf(chunk)));
+            Assert.All(_mesh.Servers.Values, node => Assert.Equal(stamp, node.Simulation.Terrain.StampOf(chunk)));
     }
 
     /// <summary>Without the lists, terrain stays unknown and machines near the border stand still.</summary>

@@ -1,7 +1,8 @@
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -148,7 +149,7 @@ public class MovingChatTests
 
         Talk(3 * Second);
 
-        Assert.Equal(6, _mesh.Servers[Late].World.Players.Count);
+        Assert.Equal(6, _mesh.Servers[Late].Simulation.Players.Count);
         AssertHeard(MayHear);
     }
 

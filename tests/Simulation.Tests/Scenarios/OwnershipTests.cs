@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 

@@ -1,7 +1,10 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -19,11 +22,11 @@ public class PagingTests
 
         LogOut(mesh, diggers);
 
-        Assert.All(Worlds(mesh), world => Assert.Empty(world.Ground.Chunks));
+        Assert.All(Worlds(mesh), world => Assert.Empty(world.Terrain.Chunks));
         Assert.Equal(stamps.Count, mesh.Acting().Sum(owned => owned.Region.Paging.PagedOut.Count));
         mesh.Kill("game-server-0");
         mesh.Run(2 * Second);
-        Assert.All(Worlds(mesh), world => Assert.Empty(world.Ground.Chunks));
+        Assert.All(Worlds(mesh), world => Assert.Empty(world.Terrain.Chunks));
 
         var returned = diggers.Select(digger => mesh.Join(digger.Id.Value)).ToArray();
         mesh.Run(3 * Second);
@@ -56,7 +59,7 @@ public class PagingTests
         DiggersTests.Settle(mesh, diggers);
         material[(int)Material.Stone]++;
         Assert.Equal(material, mesh.Material());
-        Assert.NotEmpty(world.Ground.Chunks);
+        Assert.NotEmpty(world.Terrain.Chunks);
 
         Vector3 Velocity() => mesh.AllLumps().Single(lump => lump.Body.Id == drop.Body.Id).Body.Velocity;
     }
@@ -121,8 +124,8 @@ public class PagingTests
         mesh.Run(15 * Second);
     }
 
-    private static IEnumerable<ServerWorld> Worlds(Scenario mesh) =>
-        mesh.Servers.Values.Where(node => node.IsAlive).Select(node => node.Simulation.World);
+    private static IEnumerable<Simulation> Worlds(Scenario mesh) =>
+        mesh.Servers.Values.Where(node => node.IsAlive).Select(node => node.Simulation);
 
     private static SortedDictionary<ChunkId, ulong> Stamps(Scenario mesh) => DiggersTests.Ground(mesh);
 }

@@ -2,7 +2,8 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Chat;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Directing;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -67,12 +68,12 @@ public class ReportTests
     {
         _mesh.Run(3 * Second);
         var node = _mesh.Servers["game-server-0"];
-        var (heard, absent) = (new HeardLines(node.World), new PlayerId(9));
+        var (heard, absent) = (new HeardLines(node.Simulation.Context, node.Simulation.Players), new PlayerId(9));
         heard.Add(absent, new NumberedLine(1, 1, new ChatLine(_ben.Id, "Ben", "late")));
         heard.Follow(absent, "game-server-1");
         var frame = Assert.Single(Sent(heard));
 
-        var (next, frames) = (new HeardLines(node.World), new FrameRouter());
+        var (next, frames) = (new HeardLines(node.Simulation.Context, node.Simulation.Players), new FrameRouter());
         next.Register(frames);
         next.Follow(absent, "game-server-1");
         Assert.Empty(Sent(next));
@@ -83,9 +84,9 @@ public class ReportTests
 
         byte[][] Sent(HeardLines lines)
         {
-            node.World.Output.Clear();
+            node.Simulation.Output.Clear();
             lines.Step();
-            return [.. node.World.Output.Entries.Select(entry => node.World.Output.Bytes(entry).ToArray())];
+            return [.. node.Simulation.Output.Entries.Select(entry => node.Simulation.Output.Bytes(entry).ToArray())];
         }
     }
 
@@ -93,8 +94,8 @@ public class ReportTests
     public void No_flood_takes_a_line_from_a_report_before_its_ten_minutes_are_over()
     {
         _mesh.Run(1);
-        var world = _mesh.Servers["game-server-0"].World;
-        var heard = new HeardLines(world);
+        var world = _mesh.Servers["game-server-0"].Simulation;
+        var heard = new HeardLines(world.Context, world.Players);
         var number = 0u;
         Hear(_ben.Id, lines: 1215);
         Assert.Equal(1215, heard.ForReport(_ada.Id, _ben.Id).Length);
@@ -107,7 +108,7 @@ public class ReportTests
         var report = heard.ForReport(_ada.Id, _cleo.Id);
         Assert.Equal((1216u, 1 + HeardLines.ContextLines, number), (report[0].Number, report.Length, report[^1].Number));
         Assert.InRange(heard.Of(_ada.Id).Count, 1000, HeardLines.LinesMax);
-        world.Date += TimeSpan.FromMinutes(11);
+        world.Context.BeginTick(new(world.Context.Now, world.Context.Date + TimeSpan.FromMinutes(11)), StopPhase.Running);
         Assert.Empty(heard.Of(_ada.Id));
 
         void Hear(PlayerId speaker, int lines)

@@ -1,5 +1,9 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -21,12 +25,12 @@ internal sealed partial class Scenario
         AllLumps().Where(isMeant).OrderBy(lump => lump.Body.Place.DistanceMetres(place)).FirstOrDefault().Body.Id.Value;
 
     /// <summary>What owners that act have of each region.</summary>
-    public IEnumerable<(ServerWorld World, OwnedRegion Region)> Acting() =>
+    public IEnumerable<(Simulation World, OwnedRegion Region)> Acting() =>
         from node in Servers.Values
         where node.IsAlive
-        from region in node.Simulation.World.Regions
+        from region in node.Simulation.Regions
         where region.IsAuthoritative && _mesh.Map.Regions.GetValueOrDefault(region.Id)?.Epoch == region.Epoch
-        select (node.Simulation.World, region);
+        select (node.Simulation, region);
 
     public IEnumerable<EntityRecord> AllLumps() =>
         from owned in Acting()
@@ -72,8 +76,8 @@ internal sealed partial class Scenario
         long[] sum = [.. carried];
         foreach (var (world, region) in Acting())
         {
-            foreach (var chunk in world.Ground.Of(region.Id))
-                AddEdits(sum, chunk, world.Field.DeltaOf(chunk)!);
+            foreach (var chunk in world.Terrain.Of(region.Id))
+                AddEdits(sum, chunk, world.Terrain.Field.DeltaOf(chunk)!);
             foreach (var row in Database.Chunks.Where(row => region.Paging.PagedOut.Contains(row.Chunk)))
             {
                 var delta = new ChunkDelta();

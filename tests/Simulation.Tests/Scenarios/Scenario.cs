@@ -2,8 +2,10 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -152,7 +154,7 @@ internal sealed partial class Scenario : Script
     public void EvictTerrain(Func<ChunkId, bool>? isChosen = null)
     {
         foreach (var server in Servers.Values.Where(server => server.IsAlive))
-            server.World.Ground.Chunks.Where(isChosen ?? (_ => true)).ToList().ForEach(server.Simulation.Paging.Evict);
+            server.Simulation.Terrain.Chunks.Where(isChosen ?? (_ => true)).ToList().ForEach(server.Simulation.Paging.Evict);
     }
 
     public void After(int ticks, Action action) => _later.Add((Tick + (uint)Math.Max(1, ticks), action));

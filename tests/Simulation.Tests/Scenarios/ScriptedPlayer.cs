@@ -2,7 +2,8 @@ using PlanetarySurvival.Client.Chat;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Gameplay;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;

@@ -1,7 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -52,7 +54,7 @@ public class SeamlessMoveTests
         var (mesh, client) = Playing(clientTicks: 1);
         mesh.ReleaseTicks = 30;
         var region = client.Last.Region;
-        mesh.Carries = (from, _, frame) => frame[0] != ReplicaLog.Kind || from.Simulation.World.Region(region) is not null;
+        mesh.Carries = (from, _, frame) => frame[0] != ReplicaLog.Kind || from.Simulation.Regions.Of(region) is not null;
 
         Migrate(mesh, client);
 
@@ -104,7 +106,7 @@ public class SeamlessMoveTests
         mesh.RunUntil(() => walker.SafeMax > applied);
 
         Player? Arriving(GameServerProcess node) =>
-            node.Simulation.World.Players.GetValueOrDefault(walker.Id) is { ArrivalUnconfirmed: true, Client.Welcomed: false } arrived ? arrived : null;
+            node.Simulation.Players.Find(walker.Id) is { ArrivalUnconfirmed: true, Client.Welcomed: false } arrived ? arrived : null;
     }
 
     [Fact]
@@ -115,10 +117,10 @@ public class SeamlessMoveTests
         mesh.RunUntil(() => watchers.All(client => client.IsPlaying));
         mesh.Database.Answers = false;
 
-        mesh.RunUntil(() => mesh.Servers.Values.Count(node => node.Simulation.World.Players.ContainsKey(walker.Id)) == 2);
+        mesh.RunUntil(() => mesh.Servers.Values.Count(node => node.Simulation.Players.Contains(walker.Id)) == 2);
         mesh.Run(90);
 
-        Assert.Equal(2, mesh.Servers.Values.Count(node => node.Simulation.World.Players.ContainsKey(walker.Id)));
+        Assert.Equal(2, mesh.Servers.Values.Count(node => node.Simulation.Players.Contains(walker.Id)));
         Assert.Equal(9, mesh.Servers.Values.Sum(node => node.Simulation.Status.Entities));
         var place = WorldPosition.From(walker.Last.Region.Origin, walker.Last.Body.Position);
         Assert.All(watchers, client => Assert.InRange(client.AvatarsSeen.Single(avatar => avatar.Id == walker.Id).Place.DistanceMetres(place), 0, 1.5));

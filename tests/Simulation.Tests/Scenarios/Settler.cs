@@ -2,7 +2,7 @@ using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Queries;
@@ -34,7 +34,7 @@ internal sealed class Settler
     public static Item Item(string name) => GameContent.Standard.Items.Single(kind => kind.Name == name).Item;
 
     public static WorldPosition Ground(Scenario mesh, double x, double z) =>
-        GroundQueries.TryFloor(mesh.Acting().First().World.Field, WorldPosition.FromMetres(x, 8020, z), 100, out var floor)
+        GroundQueries.TryFloor(mesh.Acting().First().World.Terrain.Field, WorldPosition.FromMetres(x, 8020, z), 100, out var floor)
             ? floor
             : throw new InvalidOperationException($"There is no ground at {x}, {z}.");
 
@@ -42,7 +42,7 @@ internal sealed class Settler
     public static (double X, double Z) Site(
         Scenario mesh, Func<int, (double X, double Z)> at, params (string Kind, double X, double Z)[] plan) =>
         Enumerable.Range(0, 1000).Select(at).First(middle => plan.All(part => BuildRules.Check(
-            mesh.Acting().First().World.Field,
+            mesh.Acting().First().World.Terrain.Field,
             BuildRules.Standing(Kind(part.Kind), new BodyId(1), Ground(mesh, middle.X + part.X, middle.Z + part.Z), yaw: 0)) == ActionRefusal.None));
 
     public void Refill() => Give([.. GameContent.Standard.Items.Select(

@@ -1,7 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 

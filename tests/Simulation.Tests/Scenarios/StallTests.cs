@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 

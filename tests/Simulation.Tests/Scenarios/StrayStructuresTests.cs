@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
@@ -45,7 +46,7 @@ public class StrayStructuresTests
         mesh.Run(180);
         var (region, iron) = (RegionId.At(Settler.Ground(mesh, 200, 3)), new Inventory());
         iron[(int)Material.Iron] = 64;
-        var now = mesh.Acting().First().World.Time;
+        var now = mesh.Acting().First().World.Context.MachineTime;
         Lay(1, "storage", -3, new Structure(owner.Id, new MachineState(0, 0, iron)));
         Lay(2, "conveyor", -0.2, new Structure(owner.Id, default, now, now));
         Lay(3, "storage", 2.6, new Structure(owner.Id));

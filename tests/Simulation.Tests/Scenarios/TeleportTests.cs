@@ -1,7 +1,8 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -18,7 +19,7 @@ public class TeleportTests
         var (player, witness) = (new Settler(mesh, 1), new Settler(mesh, 2));
         player.Stand(200, 200);
         witness.Stand(205, 200);
-        var (carried, surface) = (player.Client.Last.Inventory, mesh.Acting().First().World.Planet.Surface(WorldPosition.FromMetres(x, 8000, z)));
+        var (carried, surface) = (player.Client.Last.Inventory, mesh.Acting().First().World.Context.Planet.Surface(WorldPosition.FromMetres(x, 8000, z)));
 
         // Inside the rock.
         mesh.Teleports.Add(new TeleportOrder(player.Id, 7, surface.Offset(0, -3 * WorldPosition.UnitsPerMetre, 0)));
@@ -57,7 +58,7 @@ public class TeleportTests
     {
         var mesh = new Scenario(servers: 3, seed: 92);
         var (player, griefer) = (new Settler(mesh, 1), new Settler(mesh, 2));
-        var spawn = mesh.Acting().First().World.Planet.SpawnPlace(player.Id);
+        var spawn = mesh.Acting().First().World.Context.Planet.SpawnPlace(player.Id);
         player.Stand(-300, 300);
         griefer.Build("habitat", spawn.X / 1024.0, spawn.Z / 1024.0);
 
@@ -114,7 +115,7 @@ public class TeleportTests
         mesh.Run(180);
         var visited = new HashSet<string> { player.Client.Server!.Name };
         mesh.Teleports.Add(new TeleportOrder(player.Id, 1, Settler.Ground(mesh, 200, -200)));
-        mesh.RunUntil(() => player.Player.Teleport is not null);
+        mesh.RunUntil(() => player.Player.Crossing.Teleport is not null);
         mesh.Database.Answers = false;
         mesh.Run(180, () => visited.Add(player.Client.Server!.Name));
         var z = Enumerable.Range(-9, 18).Select(i => 20 * i + 10)
@@ -143,7 +144,7 @@ public class TeleportTests
             mesh.Run(180);
             var (place, material) = (Settler.Ground(mesh, 200, -200), mesh.Material());
             mesh.Teleports.Add(new TeleportOrder(player.Id, 1, place));
-            while (player.Player.TeleportAtTick is null)
+            while (player.Player.Crossing.TeleportAtTick is null)
                 mesh.Run(1);
             mesh.Run(42 + tick / 5);
 

@@ -1,7 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Gameplay;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Content;
 
@@ -321,7 +323,7 @@ public class TradersTests
     /// <summary>Puts a player onto the ground, so many metres east of the face.</summary>
     private static void Stand(Scenario mesh, ScriptedPlayer client, float metres)
     {
-        var (player, planet) = (PlayerOf(mesh, client), mesh.Servers.Values.First().Simulation.World.Planet);
+        var (player, planet) = (PlayerOf(mesh, client), mesh.Servers.Values.First().Simulation.Context.Planet);
         var place = planet.Surface(WorldPosition.FromMetres(metres, planet.RadiusMetres, 20));
         player.Body = player.Body with { Position = place.RelativeTo(player.Region.Origin), Velocity = default };
     }

@@ -1,7 +1,8 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -56,14 +57,14 @@ public sealed class TransferRulesTests
     [Fact]
     public void T5_an_intent_that_cannot_be_committed_is_aborted_and_counts_as_a_failed_transfer()
     {
-        var player = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
+        var player = _mesh.Servers[_source].Simulation.Players[_client.Id];
         _held.Add((ReplicaAnswer.Kind, null, _source));
 
         // The player stays just beyond the boundary, so it is not stopped there, which would count too.
         var body = player.Body;
         _mesh.Run(200, () => player.Body = body);
 
-        Assert.Null(player.Transfer);
+        Assert.Null(player.Crossing.Transfer);
         Assert.Equal(new TransferFailed(_client.Id, player.Region.Id), Assert.Single(_mesh.Happenings.OfType<TransferFailed>()));
     }
 
@@ -71,7 +72,7 @@ public sealed class TransferRulesTests
     [Fact]
     public void C2_a_promoted_replica_builds_on_the_last_checkpoint_even_if_that_held_only_players()
     {
-        var region = _mesh.Servers[_source].Simulation.World.Players[_client.Id].Region;
+        var region = _mesh.Servers[_source].Simulation.Players[_client.Id].Region;
         _mesh.Run(90 * 20);
         _mesh.Database.Answers = false;
         _mesh.Run(10);
@@ -206,14 +207,14 @@ public sealed class TransferRulesTests
     {
         _held.Add((TransferCommit.Kind, _source, null));
         RunUntilSent(TransferCommit.Kind, _source);
-        var source = _mesh.Servers[_source].Simulation.World;
-        source.Remove(source.Players[_client.Id]);
+        var source = _mesh.Servers[_source].Simulation;
+        source.Players.Remove(source.Players[_client.Id]);
         _mesh.Run(90 * 4);
 
         _held.Clear();
         RunUntilSent(TransferAnswer.Kind, _target);
 
-        Assert.InRange(_mesh.Servers[_target].Simulation.World.Players[_client.Id].Time.Microseconds, 4_000_000, int.MaxValue);
+        Assert.InRange(_mesh.Servers[_target].Simulation.Players[_client.Id].Time.Microseconds, 4_000_000, int.MaxValue);
     }
 
     /// <summary>The player may be playing at the target, which has not saved it yet.</summary>
@@ -223,14 +224,14 @@ public sealed class TransferRulesTests
         _held.Add((TransferCommit.Kind, _source, null));
         RunUntilSent(TransferCommit.Kind, _source);
         var source = _mesh.Servers[_source].Simulation;
-        var left = source.World.Players[_client.Id];
-        source.World.Remove(left);
+        var left = source.Players[_client.Id];
+        source.Players.Remove(left);
         var ticket = new Ticket(left.Id, left.Session + 1, DateTimeOffset.MaxValue, Guid.Empty, default, false, _source, left.Name);
 
         source.ClientConnected(1000, ticket, ConnectReason.Join);
         _mesh.Run(30);
 
-        Assert.DoesNotContain(left.Id, source.World.Players);
+        Assert.DoesNotContain(left.Id, source.Players.Ids);
         Assert.Equal(DenyReason.Elsewhere, Assert.Single(_mesh.Happenings.OfType<PlayerJoined>(), join => join.Refused != default).Refused);
     }
 
@@ -239,13 +240,13 @@ public sealed class TransferRulesTests
     {
         _held.Add((TransferCommit.Kind, _source, null));
         RunUntilSent(TransferCommit.Kind, _source);
-        var frozen = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
+        var frozen = _mesh.Servers[_source].Simulation.Players[_client.Id];
 
         frozen.Region.Durability.RequestSave();
         _mesh.Run(30);
 
         Assert.Equal(frozen.Place, _mesh.Database.Find(frozen.Id)!.Place);
-        Assert.Equal(frozen.Transfer!.Id, Id(_mesh.Database.Notes[frozen.Region.Id].Transfers));
+        Assert.Equal(frozen.Crossing.Transfer!.Id, Id(_mesh.Database.Notes[frozen.Region.Id].Transfers));
     }
 
     [Fact]
@@ -254,7 +255,7 @@ public sealed class TransferRulesTests
         _held.Add((TransferAnswer.Kind, _target, null));
         RunUntilSent(TransferAnswer.Kind, _target);
         var source = _mesh.Servers[_source].Simulation;
-        var (frozen, away) = (source.World.Players[_client.Id], _mesh.Servers[_target].Simulation.World.Players[_client.Id]);
+        var (frozen, away) = (source.Players[_client.Id], _mesh.Servers[_target].Simulation.Players[_client.Id]);
         Assert.True(frozen is { IsFrozen: true, SafeInput: > 1, Client: not null });
 
         // A login from the row starts a new session, whose inputs are numbered from 1.
@@ -267,7 +268,7 @@ public sealed class TransferRulesTests
         (frozen.Record() with { Epoch = away.Epoch + 1, Session = frozen.Session + 1, AppliedInput = 1 }).Write(ref writer);
         source.PeerMessage(_target, _mesh.Servers[_target].Incarnation, commit[..writer.Length]);
 
-        var back = source.World.Players[_client.Id];
+        var back = source.Players[_client.Id];
         Assert.Equal((away.Epoch + 2, 0u), (back.Epoch, back.SafeInput));
         Assert.Null(back.Client);
     }
@@ -281,7 +282,7 @@ public sealed class TransferRulesTests
         _held.Add((TransferAnswer.Kind, _target, null));
         RunUntilSent(TransferAnswer.Kind, _target);
         var source = _mesh.Servers[_source].Simulation;
-        var frozen = source.World.Players[_client.Id];
+        var frozen = source.Players[_client.Id];
         var ticket = new Ticket(frozen.Id, frozen.Session + 1, DateTimeOffset.MaxValue, Guid.Empty, default, isStandby, _source, frozen.Name);
 
         // The second connection replaces the first, and must not pass for the session that the player was frozen in.
@@ -299,7 +300,7 @@ public sealed class TransferRulesTests
     {
         _held.UnionWith(_mesh.Servers.Keys.Select(server => (TransferQuery.Kind, (string?)server, (string?)null)));
         _held.Add((TransferCommit.Kind, _source, null));
-        var leaving = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
+        var leaving = _mesh.Servers[_source].Simulation.Players[_client.Id];
         var heir = _mesh.Regions.Single(view => view.Region == leaving.Region.Id).Backup!;
         Assert.NotEqual(_target, heir);
         RunUntilSent(TransferCommit.Kind, _source);
@@ -310,7 +311,7 @@ public sealed class TransferRulesTests
         _mesh.Kill(_source);
         _mesh.Run(60);
 
-        var frozen = replica.World.Players[_client.Id];
+        var frozen = replica.Players[_client.Id];
         Assert.Equal((true, 1000, false), (frozen.IsFrozen, frozen.Client?.Connection, frozen.Client?.Welcomed));
     }
 
@@ -324,9 +325,9 @@ public sealed class TransferRulesTests
         _mesh.Run(60);
 
         var (world, region) = _mesh.Acting().Single(owned => owned.Region.Id == source);
-        Assert.NotEqual(_source, world.Server);
-        Assert.True(region.RecentSaves.IsOutdated(_client.Id, epoch, world.Tick));
-        Assert.False(region.RecentSaves.IsOutdated(_client.Id, epoch + 1, world.Tick));
+        Assert.NotEqual(_source, world.Context.Server);
+        Assert.True(region.FormerPlayers.IsOutdated(_client.Id, epoch, world.Context.Tick));
+        Assert.False(region.FormerPlayers.IsOutdated(_client.Id, epoch + 1, world.Context.Tick));
     }
 
     private static TransferId Id(byte[] frame)

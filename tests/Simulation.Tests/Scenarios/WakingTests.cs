@@ -2,8 +2,10 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
@@ -102,7 +104,7 @@ public sealed class WakingTests(ITestOutputHelper output)
         var sender = _mesh.Acting().MaxBy(owned => owned.Region.Entities.Count);
 
         var other = sender.World.Regions.First(region => region != sender.Region);
-        sender.World.Destinations.Want(Places[^1], other);
+        sender.World.Regions.Destinations.Want(Places[^1], other);
 
         _mesh.RunUntil(() => _mesh.RegionAt(Places[^1]) is not null || _mesh.Tick > 10 * Second);
         Assert.NotNull(_mesh.RegionAt(Places[^1]));

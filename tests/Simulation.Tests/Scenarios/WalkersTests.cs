@@ -2,7 +2,11 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -58,7 +62,7 @@ public class WalkersTests
 
         mesh.Run(90 * 5);
 
-        var regions = mesh.Servers.Values.SelectMany(node => node.Simulation.World.Regions).ToList();
+        var regions = mesh.Servers.Values.SelectMany(node => node.Simulation.Regions).ToList();
         Assert.InRange(copies, 2 * regions.Count, 3 * regions.Count);
         Assert.All(regions, region => Assert.True(region.Log.Replica!.IsCaughtUp && region.Log.Acknowledged == region.Log.Number));
     }
@@ -234,8 +238,8 @@ public class WalkersTests
         var place = region.Players[0].Place;
         var beyond = new[] { (-1, 1), (1, -1) }
             .Select(flip => WorldPosition.FromMetres(flip.Item1 * Math.Sign(place.X) * 100, 8300, flip.Item2 * Math.Sign(place.Z) * 100))
-            .First(one => mesh.RegionAt(one)!.Owner != world.Server);
-        mesh.Cut(world.Server, mesh.RegionAt(beyond)!.Owner!, 90 * 5);
+            .First(one => mesh.RegionAt(one)!.Owner != world.Context.Server);
+        mesh.Cut(world.Context.Server, mesh.RegionAt(beyond)!.Owner!, 90 * 5);
         mesh.Run(10);
 
         region.Players[0].Body = region.Players[0].Body with { Position = beyond.RelativeTo(region.Origin) };
@@ -251,7 +255,7 @@ public class WalkersTests
         var mesh = new Scenario(servers: 2, seed: 5);
         mesh.Run(45);
         var (replica, id) = (mesh.Servers["game-server-1"].Simulation, mesh.Regions.First(view => view.Owner == "game-server-0").Region);
-        var named = replica.World.Map;
+        var named = replica.Context.Map;
         var unnamed = named.Regions.Select(view => view.Region == id ? view with { Backup = null, BackupIncarnation = default } : view);
 
         replica.MapChanged(new MeshView(named.Revision + 1, named.Servers, unnamed));
@@ -304,7 +308,7 @@ public class WalkersTests
         client.Leave();
         mesh.Run(90);
 
-        Assert.Contains(player.Id, world.Players);
+        Assert.Contains(player.Id, world.Players.Ids);
         Assert.NotEqual(player.Inventory, Assert.Single(region.Durability.PendingSave!.Players).Inventory);
 
         mesh.Database.Answers = true;
@@ -322,16 +326,16 @@ public class WalkersTests
         var across = (ushort)(Place(client).X > 0 ? 49152 : 16384);
         client.Behaviour = _ => new PlayerInput(0, 127, across, 0, PlayerButtons.Run);
         mesh.RunUntil(() => Copies().Any(
-            player => player.Transfer is { State: TransferState.Committed, SentTo: var to } && to != player.Region.View.Owner));
+            player => player.Crossing.Transfer is { State: TransferState.Committed, SentTo: var to } && to != player.Region.View.Owner));
         var epoch = Copies().Min(player => player.Epoch);
 
         client.Leave();
 
-        mesh.RunUntil(() => Copies().Any(player => player.Epoch > epoch && player.Attendance.HasLoggedOut));
+        mesh.RunUntil(() => Copies().Any(player => player.Epoch > epoch && player.HasLoggedOut));
         mesh.Run(90);
         Assert.Empty(Copies());
 
-        IEnumerable<Player> Copies() => mesh.Servers.Values.SelectMany(server => server.World.Players.Values);
+        IEnumerable<Player> Copies() => mesh.Servers.Values.SelectMany(server => server.Simulation.Players.All);
     }
 
     [Fact]
@@ -426,7 +430,7 @@ public class WalkersTests
         // Once all the way round, so that all of the ground is at hand.
         mesh.Run(90 * 45);
 
-        var regions = mesh.Servers.Values.Single().Simulation.World.Regions;
+        var regions = mesh.Servers.Values.Single().Simulation.Regions;
         var (plain, total) = (new List<long>(), 0L);
         for (var i = 0; i < 900; i++)
         {

@@ -49,7 +49,7 @@ public sealed class WorldTimeTests
         SetClocks(Everything, 0);
 
         RunWithTrueTime(5);
-        Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (server.World.Date - _mesh.Time).TotalSeconds, 1.0));
+        Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (server.Simulation.Context.Date - _mesh.Time).TotalSeconds, 1.0));
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class WorldTimeTests
         RunWithTrueTime(10, worldOff: -25, runningOff: -25);
         _mesh.Mesh.Elect(1);
         RunWithTrueTime(5, worldOff: -25, runningOff: -25);
-        Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (server.World.TimeOfDay - _mesh.Time).TotalSeconds, 1.0));
+        Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (server.Simulation.Context.TimeOfDay - _mesh.Time).TotalSeconds, 1.0));
 
         Assert.True(_mesh.Mesh.Coordinators[1].Desk.TryLead((_, memory, _) => memory.WorldClock.Confirm()));
         _mesh.Run(2 * Second);
@@ -84,7 +84,7 @@ public sealed class WorldTimeTests
         names.ForEach(_mesh.Start);
         _mesh.Run(5 * Second);
 
-        Assert.All(_mesh.Servers.Values, server => Assert.InRange(server.World.Downtime.TotalSeconds, 30, 42));
+        Assert.All(_mesh.Servers.Values, server => Assert.InRange(server.Simulation.Context.Downtime.TotalSeconds, 30, 42));
     }
 
     [Theory]
@@ -105,11 +105,11 @@ public sealed class WorldTimeTests
     {
         _mesh.Time += TimeSpan.FromSeconds(2.5);
         _mesh.Run(30 * Second);
-        Assert.All(_mesh.Servers.Values, server => Assert.InRange((_mesh.Time - server.World.Date).TotalSeconds, 2, 2.3));
+        Assert.All(_mesh.Servers.Values, server => Assert.InRange((_mesh.Time - server.Simulation.Context.Date).TotalSeconds, 2, 2.3));
 
         _mesh.Run(30 * Second);
 
-        Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (_mesh.Time - server.World.Date).TotalSeconds, 0.1));
+        Assert.All(_mesh.Servers.Values, server => Assert.Equal(0, (_mesh.Time - server.Simulation.Context.Date).TotalSeconds, 0.1));
     }
 
     private void SetClocks(string prefixes, int hours)
@@ -124,8 +124,8 @@ public sealed class WorldTimeTests
     {
         _mesh.Run(seconds * Second, () => Assert.All(_mesh.Acting(), owned =>
         {
-            Assert.InRange((owned.World.Date - _mesh.Time.AddHours(worldOff)).TotalSeconds, -8, 1);
-            Assert.InRange((owned.World.RunningTime - _mesh.Time.AddHours(runningOff)).TotalSeconds, -8, 1);
+            Assert.InRange((owned.World.Context.Date - _mesh.Time.AddHours(worldOff)).TotalSeconds, -8, 1);
+            Assert.InRange((owned.World.Context.RunningTime - _mesh.Time.AddHours(runningOff)).TotalSeconds, -8, 1);
         }));
         Assert.Equal(8, _mesh.Acting().Count());
     }

@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Snapshots;

@@ -2,9 +2,13 @@ using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.Simulation.Tests.Scenarios;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Bodies;
 
@@ -81,8 +85,8 @@ public sealed class SceneCollectorTests
             foreach (var server in mesh.Servers.Values)
             {
                 var (scene, copies) = server.Simulation.Shown;
-                var viewers = server.World.Players.Values.Where(player => player.Client is { Welcomed: true }).ToList();
-                var known = server.World.Regions.Where(region => region.IsAuthoritative)
+                var viewers = server.Simulation.Players.All.Where(player => player.Client is { Welcomed: true }).ToList();
+                var known = server.Simulation.Regions.Where(region => region.IsAuthoritative)
                     .SelectMany(region => Enumerable.Range(0, region.Entities.BodyCount).Select(row => region.Entities[row]))
                     .Concat(copies.Copies.Select(copy => copy.Entity)).ToLookup(entity => entity.Body.Id.Value, entity => entity.Centre);
                 var shown = scene.Entities.ToArray().Index().Where(row => row.Item is { IsPresent: true, Kind: not EntityKind.Avatar })

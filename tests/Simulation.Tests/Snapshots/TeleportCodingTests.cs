@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Tests.Snapshots;
 

@@ -1,6 +1,8 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;

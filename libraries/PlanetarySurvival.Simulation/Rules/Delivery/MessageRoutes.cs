@@ -1,7 +1,18 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -9,7 +20,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// <summary>
 /// Decides where a pending message goes next: to the region of its address or recipient, or into the database as a <see cref="Parcel"/>.
 /// </summary>
-internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings)
+internal sealed class MessageRoutes(TickContext context, OwnedRegions regions, Surroundings surroundings)
 {
     /// <summary>One a second. After these in vain, the recipient counts as removed.</summary>
     public const int SearchesMax = 10;
@@ -48,7 +59,7 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
     public void Forward(OwnedRegion region, PendingMessage pending, DeliveryResult delivery)
     {
         ref readonly var message = ref pending.Message;
-        var age = world.Tick - pending.SinceTick!.Value;
+        var age = context.Tick - pending.SinceTick!.Value;
 
         // A split or merge waits until the region has no open transfer.
         if (message.Purpose == MessagePurpose.Move || region.Lifecycle.IsQuiescing || TryPause(region, pending, delivery, age))
@@ -57,20 +68,20 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         if (delivery != DeliveryResult.NotHere)
             Wait(region, pending);
         else if (message.IsReturning)
-            Transfer(region, pending, world.Destinations.Reach(message.Home, region), message.Home);
+            Transfer(region, pending, regions.Destinations.Reach(message.Home, region), message.Home);
         else if (message is { Travels: true, To.Id.IsPlayer: true })
             SeekPlayer(region, pending, age);
         else
             SeekEntity(region, pending, age);
     }
 
-    private RegionId RegionAt(WorldPosition place) => world.Map.RegionAt(place)?.Region ?? RegionId.At(place);
+    private RegionId RegionAt(WorldPosition place) => context.Map.RegionAt(place)?.Region ?? RegionId.At(place);
 
     // What waits takes no room from play (rule G11).
     private bool TryPause(OwnedRegion region, PendingMessage pending, DeliveryResult delivery, uint age)
     {
         ref readonly var message = ref pending.Message;
-        var (others, now) = (region.Bodiless.Messages, world.RunningMilliseconds);
+        var (others, now) = (region.Bodiless.Messages, context.RunningMilliseconds);
         var waits = (delivery, message) switch
         {
             (_, { IsReturning: true }) => true,
@@ -118,8 +129,8 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
     {
         ref readonly var message = ref pending.Message;
         var isOffered = age < Second && (surroundings.TryFind(message.To.Id, out var found)
-            ? Transfer(region, pending, world.Map.RegionAround(found.Region), null)
-            : !pending.WasOffered && Transfer(region, pending, world.Map.RegionAt(message.To.Place), message.To.Place));
+            ? Transfer(region, pending, context.Map.RegionAround(found.Region), null)
+            : !pending.WasOffered && Transfer(region, pending, context.Map.RegionAt(message.To.Place), message.To.Place));
         pending.WasOffered = true;
         if (!isOffered)
             TryDeposit(region, message, ParcelCause.Absence, message.ExpiresAt);
@@ -131,7 +142,7 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         var place = message.To.Place;
         if (!message.To.Id.IsNone && surroundings.TryFind(message.To.Id, out var found) && found.Region != region.Id &&
             Recipients.Reaches(message, found.Entity.Place) && (message.Phase != MessagePhase.Travelling || age < Second))
-            Transfer(region, pending, world.Map.RegionAround(found.Region) ?? world.Map.RegionAt(found.Entity.Place), null);
+            Transfer(region, pending, context.Map.RegionAround(found.Region) ?? context.Map.RegionAt(found.Entity.Place), null);
         else if (!message.Travels || (message.Phase == MessagePhase.Searching && region.Id.Contains(place)))
             Search(region, pending, age);
         else if (region.Id.Contains(place))
@@ -139,23 +150,23 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         else if (message.Phase != MessagePhase.Travelling)
             region.Bodiless.Put(pending.With(message.In(MessagePhase.Travelling)));
         else
-            Transfer(region, pending, world.Destinations.Reach(place, region), place);
+            Transfer(region, pending, regions.Destinations.Reach(place, region), place);
     }
 
     // Other servers send no copies of sleeping entities, so their regions in range are offered the message in turn.
     private void Search(OwnedRegion region, PendingMessage pending, uint age)
     {
-        if (age < Second || world.Tick < pending.SearchTick || pending.Message.To.Id.IsPlayer)
+        if (age < Second || context.Tick < pending.SearchTick || pending.Message.To.Id.IsPlayer)
             return;
 
-        pending.SearchTick = world.Tick + Second;
+        pending.SearchTick = context.Tick + Second;
         _neighbours.Clear();
         var areAllOpen = true;
         for (var i = 0; i < Surroundings.Corners; i++)
         {
-            var other = world.Destinations.Reach(Surroundings.Corner(pending.Message.To.Place, Recipients.RangeMetres, i), region);
+            var other = regions.Destinations.Reach(Surroundings.Corner(pending.Message.To.Place, Recipients.RangeMetres, i), region);
             areAllOpen &= other is not null;
-            if (other is not null && other.Owner != world.Server && !_neighbours.Contains(other))
+            if (other is not null && other.Owner != context.Server && !_neighbours.Contains(other))
                 _neighbours.Add(other);
         }
 
@@ -166,7 +177,7 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
 
     private bool Transfer(OwnedRegion region, PendingMessage pending, RegionView? target, WorldPosition? place)
     {
-        if (target is not { Open: true, Owner: { } owner } || target.Region == region.Id || !world.IsLinked(owner))
+        if (target is not { Open: true, Owner: { } owner } || target.Region == region.Id || !context.IsLinked(owner))
             return false;
 
         region.Transfers.Queue(pending.Id, target.Region, new TransferPayload.Message(place));

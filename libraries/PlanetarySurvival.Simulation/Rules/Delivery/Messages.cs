@@ -1,7 +1,19 @@
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -10,7 +22,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Delivers messages exactly once (rule G2). Within a region, a message's removal and its effects share a log frame. To another region it
 /// goes as a transfer, whose target runs the handlers or takes the message over. One that cannot take effect stays, and is tried again.
 /// </summary>
-internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEffects places, StructureEffects structures)
+internal sealed class Messages(TickContext context, OwnedRegions regions, PlayerRoster players, MessageRoutes routes, PlaceEffects places, StructureEffects structures) : ICargoHandler
 {
     /// <summary>Messages that are delivered at once after one handler. Further ones wait a tick, so that answers cannot hang it.</summary>
     private const int ChainMax = 64;
@@ -32,15 +44,21 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
     /// <summary>Runs the handlers; null until the world runs a game.</summary>
     public Transaction? Transaction { get; set; }
 
-    private Recipients Recipients => field ??= new(world, Transaction!, places, structures);
+    /// <summary>Lets the simulator choose messages that expire instead of arriving.</summary>
+    public Func<BodyId, bool>? ChooseExpired { get; set; }
+
+    /// <summary>Lets the simulator check why a message becomes undelivered.</summary>
+    public Action<PendingMessage>? Undelivered { get; set; }
+
+    private Recipients Recipients => field ??= new(context, players, Transaction!, places, structures);
 
     /// <summary>Fires the timers of a region that are due, and tries its pending messages again.</summary>
     public void Step(OwnedRegion region)
     {
         var timers = region.Bodiless.Timers;
-        for (var i = 0; i < TimersMax && timers.DueBy(world.Date.ToUnixTimeMilliseconds()) is { } timer; i++)
+        for (var i = 0; i < TimersMax && timers.DueBy(context.Date.ToUnixTimeMilliseconds()) is { } timer; i++)
             Fire(region, timer);
-        for (var i = 0; i < TimersMax / 2 && timers.RetriedBy(world.Tick) is { } timer; i++)
+        for (var i = 0; i < TimersMax / 2 && timers.RetriedBy(context.Tick) is { } timer; i++)
             Fire(region, timer);
 
         ListDue(region.Bodiless.Messages.All);
@@ -67,8 +85,15 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         }
     }
 
+    public bool? TryReceive(OwnedRegion region, string from, in EntityCommit commit) => commit.Payload switch
+    {
+        TransferPayload.Message => BodilessFormat.Read(commit.Entity) is PendingMessage sent && TryReceive(region, sent.Message),
+        TransferPayload.Relocation => places.TryLand(region, commit.Entity),
+        _ => null,
+    };
+
     /// <summary>A transfer brings a message. False if it is refused, and nothing has changed.</summary>
-    public bool TryReceive(OwnedRegion region, in Message message)
+    private bool TryReceive(OwnedRegion region, in Message message)
     {
         if (Transaction is null)
             return false;
@@ -86,7 +111,7 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
     /// </summary>
     public void Cancel(IReadOnlyList<ulong> ids)
     {
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             foreach (var id in region.IsAuthoritative ? ids : [])
             {
@@ -95,7 +120,7 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
                     continue;
 
                 region.Bodiless.Remove(record.Id);
-                region.Bodiless.Put(record.Content!.Value.CancelledAt(world.RunningMilliseconds) with { Id = region.NextBody() });
+                region.Bodiless.Put(record.Content!.Value.CancelledAt(context.RunningMilliseconds) with { Id = region.NextBody() });
             }
         }
     }
@@ -107,8 +132,8 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         _attempts.Clear();
         for (var i = 0; i < all.Length && _due.Count < AttemptsMax; i++)
         {
-            var pending = all[all.Length > AttemptsMax ? (int)((world.Tick * 61L + i) % all.Length) : i];
-            if (world.Tick < pending.RetryTick || pending.IsFrozen)
+            var pending = all[all.Length > AttemptsMax ? (int)((context.Tick * 61L + i) % all.Length) : i];
+            if (context.Tick < pending.RetryTick || pending.IsFrozen)
                 continue;
 
             var sender = pending.Message.From.Id;
@@ -124,7 +149,7 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         if (delivery == DeliveryResult.Done)
             region.Bodiless.Remove(timer.Id);
         else if (delivery is DeliveryResult.NotHere or DeliveryResult.Refused && routes.HasRoomFor(region, timer.Message))
-            region.Bodiless.Put(timer.Message with { ExpiresAt = world.RunningMilliseconds + Message.PostedMilliseconds });
+            region.Bodiless.Put(timer.Message with { ExpiresAt = context.RunningMilliseconds + Message.PostedMilliseconds });
         else
             Postpone(region, timer, delivery is DeliveryResult.NotHere or DeliveryResult.Refused ? DeliveryResult.Delayed : delivery);
         Flush(ChainMax / TimersMax);
@@ -133,13 +158,13 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
     private void Postpone(OwnedRegion region, GameTimer timer, DeliveryResult delivery)
     {
         timer.IsStuck = delivery != DeliveryResult.Busy;
-        region.Bodiless.Timers.Postpone(timer, world.Tick, delivery.PauseAfter(world.Tick - (timer.SinceTick ?? world.Tick)));
+        region.Bodiless.Timers.Postpone(timer, context.Tick, delivery.PauseAfter(context.Tick - (timer.SinceTick ?? context.Tick)));
     }
 
     private void Attempt(OwnedRegion region, PendingMessage pending)
     {
         ref readonly var message = ref pending.Message;
-        var age = world.Tick - (pending.SinceTick ??= world.Tick);
+        var age = context.Tick - (pending.SinceTick ??= context.Tick);
         var delivery = ExpiresEarly(message) ? DeliveryResult.NotHere : Recipients.Deliver(region, message);
         if (delivery == DeliveryResult.Done)
         {
@@ -147,17 +172,17 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
             return;
         }
 
-        pending.RetryTick = world.Tick + delivery.PauseAfter(message.Purpose == MessagePurpose.Near && !message.IsReturning ? 0 : age);
+        pending.RetryTick = context.Tick + delivery.PauseAfter(message.Purpose == MessagePurpose.Near && !message.IsReturning ? 0 : age);
         pending.IsStuck = delivery != DeliveryResult.Busy;
-        pending.RefusedTick = delivery == DeliveryResult.Refused ? pending.RefusedTick ?? world.Tick : null;
+        pending.RefusedTick = delivery == DeliveryResult.Refused ? pending.RefusedTick ?? context.Tick : null;
         if (message.IsReturning || !IsOver(pending))
         {
             routes.Forward(region, pending, delivery);
             return;
         }
 
-        world.Undelivered?.Invoke(pending);
-        var returning = new PendingMessage(message.ReturningFrom(world.RunningMilliseconds));
+        Undelivered?.Invoke(pending);
+        var returning = new PendingMessage(message.ReturningFrom(context.RunningMilliseconds));
         region.Bodiless.Put(returning);
         Attempt(region, returning);
     }
@@ -171,11 +196,11 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
             return false;
 
         // A crash in a database outage sets the running time back. A near message must not wait for all that time again.
-        var left = message.ExpiresAt - world.RunningMilliseconds;
+        var left = message.ExpiresAt - context.RunningMilliseconds;
         return left <= 0 || (message.Purpose == MessagePurpose.Near && left >= 2 * Message.NearMilliseconds) || ExpiresEarly(message) ||
-            world.Tick - pending.RefusedTick >= RefusedTicksMax || pending.Searches > MessageRoutes.SearchesMax;
+            context.Tick - pending.RefusedTick >= RefusedTicksMax || pending.Searches > MessageRoutes.SearchesMax;
     }
 
-    private bool ExpiresEarly(in Message message) => world.ExpiresEarly is not null &&
-        message is { Purpose: MessagePurpose.Near or MessagePurpose.Posted, IsReturning: false } && world.ExpiresEarly(message.Id);
+    private bool ExpiresEarly(in Message message) => ChooseExpired is not null &&
+        message is { Purpose: MessagePurpose.Near or MessagePurpose.Posted, IsReturning: false } && ChooseExpired(message.Id);
 }

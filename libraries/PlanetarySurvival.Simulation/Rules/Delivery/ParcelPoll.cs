@@ -1,7 +1,19 @@
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -9,7 +21,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Collects the parcels for this server's regions (rule G11). A parcel's content and its <see cref="Receipt"/> share a log frame, and the
 /// receipt stays until the database no longer offers the parcel.
 /// </summary>
-internal sealed class ParcelPoll(ServerWorld world)
+internal sealed class ParcelPoll(TickContext context, OwnedRegions regions, PlayerRoster players)
 {
     private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
 
@@ -28,13 +40,13 @@ internal sealed class ParcelPoll(ServerWorld world)
 
     public void Step()
     {
-        var pause = world.Players.Count > 0 || _hasFoundParcels ? TicksPerPoll : TicksPerQuietPoll;
-        if (world.Game is not { } game || _isInFlight || world.Tick - _askedTick < pause)
+        var pause = players.Count > 0 || _hasFoundParcels ? TicksPerPoll : TicksPerQuietPoll;
+        if (context.Game is not { } game || _isInFlight || context.Tick - _askedTick < pause)
             return;
 
-        _askedTick = world.Tick;
+        _askedTick = context.Tick;
         var collectors = new List<ParcelCollector>();
-        foreach (var region in world.Regions)
+        foreach (var region in regions)
         {
             if (!region.IsAuthoritative || region.Lifecycle.IsQuiescing)
                 continue;
@@ -46,7 +58,7 @@ internal sealed class ParcelPoll(ServerWorld world)
 
         _isInFlight = collectors.Count > 0;
         if (_isInFlight)
-            world.Output.Requests.Add(new CollectParcels(collectors, world.RunningMilliseconds));
+            context.Output.Requests.Add(new CollectParcels(collectors, context.RunningMilliseconds));
     }
 
     public void Collected(ParcelsCollected answer)
@@ -55,7 +67,7 @@ internal sealed class ParcelPoll(ServerWorld world)
         _hasFoundParcels = answer.Rows?.Count > 0;
         foreach (var collector in answer.Request.Regions)
         {
-            if (world.Region(collector.Region) is not { IsAuthoritative: true } region || region.Epoch != collector.Epoch)
+            if (regions.Of(collector.Region) is not { IsAuthoritative: true } region || region.Epoch != collector.Epoch)
                 continue;
 
             foreach (var row in answer.Rows?[region.Id] ?? [])
@@ -78,7 +90,7 @@ internal sealed class ParcelPoll(ServerWorld world)
             .Where(entity => entity.Revision > 0 && entity.TypeIn(game) is { IsHoldable: true });
         return
         [
-            .. region.Players.Where(player => player is { IsInGame: true, Transfer: null }).Select(player => player.Id.Value),
+            .. region.Players.Where(player => player is { IsInGame: true, HasTransfer: false }).Select(player => player.Id.Value),
             .. released.Select(entity => entity.Body.Id.Value),
         ];
     }
@@ -91,7 +103,7 @@ internal sealed class ParcelPoll(ServerWorld world)
         for (var row = parcels.Count - 1; row >= 0 && !region.Dependencies.NeedsRewrite; row--)
         {
             var record = parcels.All[row];
-            if (!region.Unsaved.Entities.ContainsKey(record.Id) && world.Tick - (record.SavedTick ??= world.Tick) >= kept)
+            if (!region.Unsaved.Entities.ContainsKey(record.Id) && context.Tick - (record.SavedTick ??= context.Tick) >= kept)
                 region.Bodiless.Remove(record.Id);
         }
     }
@@ -104,9 +116,9 @@ internal sealed class ParcelPoll(ServerWorld world)
             region.Bodiless.Put(message with { Id = id, Place = region.Inside(parcel.Home) });
         else if (timer.Carrier is { } carrier && region.TryGetResident(carrier, out var entity))
             region.Bodiless.Put(timer.At(region.Inside(entity.Body.Place), id));
-        else if (world.RunningMilliseconds < parcel.DueAt)
+        else if (context.RunningMilliseconds < parcel.DueAt)
             region.Bodiless.Put(new Parcel(timer.At(region.Inside(timer.Place), id), parcel.Cause, parcel.DueAt));
         else
-            region.Bodiless.Put(message.ReturningFrom(world.RunningMilliseconds) with { Id = id, Place = region.Inside(parcel.Home) });
+            region.Bodiless.Put(message.ReturningFrom(context.RunningMilliseconds) with { Id = id, Place = region.Inside(parcel.Home) });
     }
 }

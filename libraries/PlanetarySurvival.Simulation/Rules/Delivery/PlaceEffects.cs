@@ -1,12 +1,20 @@
 using System.Numerics;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Edits;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Edits;
 
@@ -16,7 +24,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Digs, fills and teleports entities for the game. These cannot be rolled back with a handler, or concern other regions, so the handler
 /// only leaves a durable message, which takes effect here. An edit goes from one region that it touches to the next.
 /// </summary>
-internal sealed class PlaceEffects(ServerWorld world, GroundEdits edits, OpenGround ground)
+internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, GroundEdits edits, OpenGround ground)
 {
     /// <summary>Further ones wait, so that a chain of explosions makes no long tick.</summary>
     private const int EditsPerTickMax = 4;
@@ -74,14 +82,14 @@ internal sealed class PlaceEffects(ServerWorld world, GroundEdits edits, OpenGro
         if (region.Id.Contains(place))
             return region.Paging.TryUse(place) && region.Entities.TryReplace(id, Landed(entity, place));
 
-        if (!region.Lifecycle.IsQuiescing && world.Destinations.Reach(place, region) is { } target && target.Region != region.Id)
+        if (!region.Lifecycle.IsQuiescing && regions.Destinations.Reach(place, region) is { } target && target.Region != region.Id)
             region.Transfers.Queue(id, target.Region, new TransferPayload.Relocation(place));
         return false;
     }
 
     private DeliveryResult Edit(OwnedRegion region, in Message message, in PlaceOrder order, Transaction transaction)
     {
-        _edits = (world.Tick, _edits.Tick == world.Tick ? _edits.Count + 1 : 1);
+        _edits = (context.Tick, _edits.Tick == context.Tick ? _edits.Count + 1 : 1);
         if (_edits.Count > EditsPerTickMax)
             return DeliveryResult.Busy;
 
@@ -123,7 +131,7 @@ internal sealed class PlaceEffects(ServerWorld world, GroundEdits edits, OpenGro
             IsByRule = true,
             Place = order.Place,
             RadiusMetres = order.Size / GroundEdits.SizesPerMetre,
-            Item = isFill ? world.Content.FindItem(order.Material)?.Name : null,
+            Item = isFill ? context.Content.FindItem(order.Material)?.Name : null,
         });
         var supply = new MaterialAmounts();
         supply[(int)order.Material] = isFill ? int.MaxValue : 0;

@@ -1,15 +1,25 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Lets a message take effect in a region: it runs the handlers, or has an order carried out.</summary>
-internal sealed class Recipients(ServerWorld world, Transaction transaction, PlaceEffects places, StructureEffects structures)
+internal sealed class Recipients(TickContext context, PlayerRoster players, Transaction transaction, PlaceEffects places, StructureEffects structures)
 {
     /// <summary>A recipient may move a little while the message is on its way.</summary>
     public const int RangeMetres = GameContext.RangeMetresMax + 10;
@@ -32,7 +42,7 @@ internal sealed class Recipients(ServerWorld world, Transaction transaction, Pla
         if (message.IsForTerrain || message.Purpose == MessagePurpose.Move)
             return places.Apply(region, message, transaction);
 
-        var handlers = message.Purpose == MessagePurpose.Returned ? [Transaction.Nothing] : world.Game!.ReceiversOf(message.Number);
+        var handlers = message.Purpose == MessagePurpose.Returned ? [Transaction.Nothing] : context.Game!.ReceiversOf(message.Number);
         var trigger = new Trigger { Message = new MessageHeader(message), Timer = isTimer ? message.Id : default };
         return message.To.Id.IsPlayer ? ToPlayer(region, message, handlers, trigger) : ToEntity(region, message, handlers, trigger);
     }
@@ -42,12 +52,12 @@ internal sealed class Recipients(ServerWorld world, Transaction transaction, Pla
     // A player with an open transfer takes nothing: its commit would have to wait for each new entry.
     private DeliveryResult ToPlayer(OwnedRegion region, in Message message, ReadOnlySpan<Handler> handlers, in Trigger trigger)
     {
-        if (world.Players.GetValueOrDefault(new PlayerId(message.To.Id.Value)) is not { HasLeft: false } player ||
+        if (players.Find(new PlayerId(message.To.Id.Value)) is not { HasLeft: false } player ||
             player.Region != region || !Reaches(message, player.Place))
             return DeliveryResult.NotHere;
 
         var items = player.Items;
-        if (player is not { IsInGame: true, Transfer: null } ||
+        if (player is not { IsInGame: true, HasTransfer: false } ||
             (message.Units > 0 && !GrantLimit.TryAdd(ref items, message.Item, message.Units)))
             return DeliveryResult.Busy;
 
@@ -62,7 +72,7 @@ internal sealed class Recipients(ServerWorld world, Transaction transaction, Pla
         {
             // Its type may be one of the next build.
             return !Reaches(message, entity.Body.Place) ? DeliveryResult.NotHere
-                : !IsKnown(message) || (entity.IsOfGame && entity.TypeIn(world.Game!) is null) ? DeliveryResult.Failed
+                : !IsKnown(message) || (entity.IsOfGame && entity.TypeIn(context.Game!) is null) ? DeliveryResult.Failed
                 : Judge(transaction.Run(region, entity, handlers, trigger, GameBytes(message, payload)));
         }
 
@@ -70,7 +80,7 @@ internal sealed class Recipients(ServerWorld world, Transaction transaction, Pla
             return DeliveryResult.Busy;
         if (message.To.NamedType == 0 || !region.Id.Contains(message.To.Place))
             return DeliveryResult.NotHere;
-        if (world.Game!.TypeOf(message.To.NamedType) is not { IsNamed: true } type || !IsKnown(message))
+        if (context.Game!.TypeOf(message.To.NamedType) is not { IsNamed: true } type || !IsKnown(message))
             return DeliveryResult.Failed;
 
         var named = EntityRecord.Spawned(id, type, message.To.Place);
@@ -91,7 +101,7 @@ internal sealed class Recipients(ServerWorld world, Transaction transaction, Pla
                 ? transaction.Answer(region, message, ActionRefusal.Impossible)
                 : DeliveryResult.Delayed;
 
-        var handler = world.Game!.UndeliveredOf(message.Number);
+        var handler = context.Game!.UndeliveredOf(message.Number);
         var isHome = !message.Travels || region.Id.Contains(message.Home);
         if (!isHome && (handler is not null || message.Purpose == MessagePurpose.Returned))
             return DeliveryResult.NotHere;
@@ -108,7 +118,7 @@ internal sealed class Recipients(ServerWorld world, Transaction transaction, Pla
     }
 
     private bool IsKnown(in Message message) =>
-        message.Number == 0 || world.Game!.UndeliveredOf(message.Number) is not null || !world.Game.ReceiversOf(message.Number).IsEmpty;
+        message.Number == 0 || context.Game!.UndeliveredOf(message.Number) is not null || !context.Game.ReceiversOf(message.Number).IsEmpty;
 
     private DeliveryResult Judge(ActionRefusal refusal) => refusal == ActionRefusal.None ? DeliveryResult.Done
         : transaction.HasFailed ? DeliveryResult.Failed

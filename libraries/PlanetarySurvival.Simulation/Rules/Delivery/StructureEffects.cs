@@ -1,17 +1,28 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Building;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>
 /// Carries out the game's orders for structures, in the region that holds the structure and by the rules that bind players.
 /// </summary>
-internal sealed class StructureEffects(ServerWorld world, StructureContents contents, Construction construction)
+internal sealed class StructureEffects(TickContext context, SolidStructures solids, StructureContents contents, Construction construction)
 {
     /// <summary>Further ones wait, so that a town that decays makes no long tick.</summary>
     private const int OrdersPerTickMax = 4;
@@ -27,7 +38,7 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         if (!region.Id.Contains(message.To.Place) && !region.Entities.Contains(id))
             return DeliveryResult.NotHere;
 
-        _orders = (world.Tick, _orders.Tick == world.Tick ? _orders.Count + 1 : 1);
+        _orders = (context.Tick, _orders.Tick == context.Tick ? _orders.Count + 1 : 1);
         if (_orders.Count > OrdersPerTickMax)
             return DeliveryResult.Busy;
         if (!transaction.HasRoomToAnswer(region))
@@ -52,7 +63,7 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         ref EntityAddress subject)
     {
         // A type of a newer build waits for that.
-        if (world.Content.FindStructure(order.Value) is not { } kind || !region.Paging.TryUse(order.Foot))
+        if (context.Content.FindStructure(order.Value) is not { } kind || !region.Paging.TryUse(order.Foot))
             return ActionRefusal.TooSoon;
 
         var action = new BuiltInAction
@@ -86,7 +97,7 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         ref GameEffects effects)
     {
         var id = entity.Body.Id;
-        if (entity.KindIn(world.Content) is not { } kind)
+        if (entity.KindIn(context.Content) is not { } kind)
             return ActionRefusal.TooSoon;
 
         var action = new BuiltInAction
@@ -127,16 +138,16 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         var (entity, items) = contents.TakeStock(part, id);
         if (removal.Cause != RemovalCause.Destroyed)
         {
-            effects.Taken = entity.KindIn(world.Content)!.Cost;
+            effects.Taken = entity.KindIn(context.Content)!.Cost;
             items.Remove(effects.Taken);
         }
 
         Record(removal.Cause == RemovalCause.Destroyed ? StructureEventKind.Destroyed : StructureEventKind.Dismantled, removal.By, entity);
         contents.Remove(part, entity.Body);
-        foreach (var remains in Ruins.Of(entity.Body, items, region.NextBody, world))
+        foreach (var remains in Ruins.Of(entity.Body, items, region.NextBody, context, solids))
         {
-            if (!region.Entities.TryAddLoot(remains.ExpiringAt(world.LitterExpiry), world.Options))
-                transaction.Loot.PutDown(region, new Pile(remains.Item, remains.Units, world.LitterExpiry), entity.Body.Place, dropsMax: 0);
+            if (!region.Entities.TryAddLoot(remains.ExpiringAt(context.LitterExpiry), context.Options))
+                transaction.Loot.PutDown(region, new Pile(remains.Item, remains.Units, context.LitterExpiry), entity.Body.Place, dropsMax: 0);
         }
 
         return ActionRefusal.None;

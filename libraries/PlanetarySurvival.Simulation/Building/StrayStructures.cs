@@ -1,0 +1,60 @@
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Ownership;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
+
+namespace PlanetarySurvival.Simulation.Building;
+
+/// <summary>
+/// Transfers structures that stand outside their region to the one that contains them. Releases up to 1.0 stored a structure in its
+/// builder's region.
+/// </summary>
+internal sealed class StrayStructures(TickContext context, OwnedRegions regions, MachineNetworks networks)
+{
+    /// <summary>For each region and second.</summary>
+    private const int TransfersMax = 128;
+
+    public void Step()
+    {
+        if (context.Tick % ProtocolLimits.TickRate != 0)
+            return;
+
+        foreach (var region in regions)
+        {
+            if (region is { Entities.StrayCount: > 0, IsAuthoritative: true, Lifecycle.IsQuiescing: false } &&
+                context.Tick >= region.Transfers.DropsLeaveAtTick)
+                Send(region);
+        }
+    }
+
+    private void Send(OwnedRegion region)
+    {
+        var leaving = default(List<(RunningBase Part, EntityRecord Entity, RegionView Home)>);
+        for (var row = 0; row < region.Entities.Frozen.Length && leaving is not { Count: TransfersMax }; row++)
+        {
+            if (region.Entities.Frozen[row] is { Structure: not null } entity && !region.Id.Contains(entity.Body.Place) &&
+                context.Map.RegionAt(entity.Body.Place) is { Open: true, Owner: { } owner } home && context.IsLinked(owner) &&
+                networks.Of(region, entity.Body.Id) is { } part)
+                (leaving ??= []).Add((part, entity, home));
+        }
+
+        if (leaving is null)
+            return;
+
+        foreach (var (part, entity, home) in leaving)
+        {
+            part.Sleep();
+            region.Transfers.Queue(entity.Body.Id, home.Region, OutgoingTransfer.Plain);
+        }
+    }
+}

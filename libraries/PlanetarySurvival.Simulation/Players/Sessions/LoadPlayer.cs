@@ -1,0 +1,73 @@
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulation.Players;
+
+/// <summary>
+/// Read and claim the player's record, if the region that it names is one of ours; answered with <see cref="PlayerLoad"/>. Only whoever acts for that region
+/// knows that nobody has the player.
+/// </summary>
+/// <param name="Connection">The client that waits.</param>
+/// <param name="Player">Who.</param>
+/// <param name="Session">Of the client.</param>
+/// <param name="Home">Where a player begins that has no record: the smallest region there.</param>
+/// <param name="Regions">Those that this process acts for, each with its epoch.</param>
+public sealed record LoadPlayer(int Connection, PlayerId Player, ulong Session, RegionId Home, IReadOnlyDictionary<RegionId, ulong> Regions)
+    : SimulationRequest
+{
+    /// <summary>Their last checkpoints. If the database has lost the one of the player's region, the row may be outdated (rule C2).</summary>
+    public IReadOnlyList<LogPosition> Bases { get; init; } = [];
+
+    /// <summary>The one of <see cref="Regions"/> that a row's region lies in; none if that is somebody else's.</summary>
+    public RegionId RegionAround(RegionId stored)
+    {
+        while (!stored.IsNone && !Regions.ContainsKey(stored))
+            stored = stored.Parent;
+        return stored;
+    }
+}
+
+/// <summary>How a <see cref="LoadPlayer"/> ended.</summary>
+/// <param name="Connection">The client that waits.</param>
+/// <param name="Player">Who.</param>
+/// <param name="Session">The session that claimed.</param>
+/// <param name="Outcome">Whether the record was claimed.</param>
+/// <param name="Epoch">The epoch at which the player goes on: one above its row's.</param>
+/// <param name="Region">The region that the player belongs to.</param>
+/// <param name="Place">Where the player was last; null for a new player.</param>
+/// <param name="Inventory">What it carries.</param>
+/// <param name="Progress">What it has learned.</param>
+public sealed record PlayerLoad(
+    int Connection, PlayerId Player, ulong Session, LoadOutcome Outcome, ulong Epoch, RegionId Region, WorldPosition? Place, Inventory Inventory,
+    Progress Progress = default)
+{
+    /// <summary>Its components, bag and mailbox cursor.</summary>
+    public PlayerExtension Extension { get; init; }
+
+    /// <summary>How it moves, if it is in the air.</summary>
+    public Flight Flight { get; init; }
+}
+
+/// <summary>See <see cref="PlayerLoad"/>.</summary>
+public enum LoadOutcome
+{
+    /// <summary>The record is this server's now.</summary>
+    Claimed,
+
+    /// <summary>Another process acts for the player's region, or nobody does.</summary>
+    Elsewhere,
+
+    /// <summary>A newer session has the record.</summary>
+    Replaced,
+
+    /// <summary>An operator has shut the player out.</summary>
+    Banned,
+
+    /// <summary>The database did not answer, or someone else claimed at the same time.</summary>
+    Failed,
+}

@@ -1,0 +1,26 @@
+namespace PlanetarySurvival.Simulation.Regions;
+
+/// <summary>What a coordinator, or the database in its absence, answered to this incarnation's own request for (region, epoch); rule L1.</summary>
+public enum LeaseAnswer
+{
+    /// <summary>Ask again; nothing is decided.</summary>
+    NotYet,
+
+    /// <summary>Act for a time that counts from when the request was sent.</summary>
+    Granted,
+
+    /// <summary>Never act for this pair again.</summary>
+    Refused,
+
+    /// <summary>As granted, but only once the region's owner has handed it over to this server (rule L8).</summary>
+    Reserved,
+}
+
+/// <summary>One answer, with the moment that permission is counted from.</summary>
+/// <param name="Region">The region.</param>
+/// <param name="Epoch">The epoch that was asked for.</param>
+/// <param name="Answer">What was said.</param>
+/// <param name="SentMicroseconds">The clock, read before the request was sent.</param>
+/// <param name="LastsMicroseconds">How long permission lasts from then.</param>
+public readonly record struct LeaseGrant(
+    RegionId Region, ulong Epoch, LeaseAnswer Answer, long SentMicroseconds, long LastsMicroseconds = Lease.HeldMicrosecondsMax);

@@ -1,0 +1,26 @@
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
+
+namespace PlanetarySurvival.Simulation.Replication;
+
+/// <summary>A player as a journal has it: with an epoch below its row's it is somewhere else by now.</summary>
+/// <param name="Player">Who.</param>
+/// <param name="Epoch">Of the authority over it.</param>
+/// <param name="Cell">Where it belongs, as <see cref="PlayerSave"/> says it.</param>
+internal readonly record struct PlayerWhereabouts(PlayerId Player, ulong Epoch, RegionId Cell)
+{
+    /// <summary>All players of a region.</summary>
+    public static PlayerWhereabouts[] In(Replica region) =>
+    [
+        .. region.Players.Values.Select(player => new PlayerWhereabouts(
+            player.Id, player.Epoch, region.Region.PartAt(WorldPosition.From(region.Region.Origin, player.Body.Position), RegionId.LevelMax))),
+    ];
+}

@@ -1,0 +1,43 @@
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Streaming;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
+
+namespace PlanetarySurvival.Simulation.Snapshots;
+
+/// <summary>What a client has been sent of the world.</summary>
+internal sealed class ClientFeed
+{
+    /// <summary>What the client sees of the world; null before its first snapshot.</summary>
+    public ClientView? View { get; set; }
+
+    /// <summary>See <see cref="SimulationOptions.HalfRatePlayers"/>.</summary>
+    public bool IsInCrowd { get; set; }
+
+    /// <summary>The status that the client was last sent, or assumes.</summary>
+    public ServerStatus Status { get; set; } = ServerStatus.Normal;
+
+    /// <summary>The tick from which its status is looked at again.</summary>
+    public uint StatusTick { get; set; }
+
+    /// <summary>The ticks since its last status in which its link has limited its snapshots.</summary>
+    public uint LimitedTicks { get; set; }
+
+    /// <summary>What the client has been sent of components; null unless its hello named this server's game.</summary>
+    public ComponentFeed? Components { get; set; }
+}
+
+internal static class ClientFeedPart
+{
+    private static readonly Part<Client, ClientFeed> Part = new(_ => new());
+
+    extension(Client client)
+    {
+        public ClientFeed Feed => Part.Of(client);
+    }
+}

@@ -1,0 +1,201 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Transport;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Edits;
+
+namespace PlanetarySurvival.Simulation.Streaming;
+
+/// <summary>
+/// Tells of edits: each change at once to the region's log, to the clients near it and to the neighbours; and to each client, nearest first and as fast as
+/// its way bears it, the edited chunks around it that it does not have as they are.
+/// </summary>
+internal sealed class GroundStage(TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players, GroundCopies copies, GroundFeeds feeds)
+{
+    /// <summary>Chunks so far around a player are told of.</summary>
+    private const int NearChunks = 4;
+
+    /// <summary>Between two looks at what a client lacks.</summary>
+    private const uint TicksPerLook = 15;
+
+    /// <summary>
+    /// The share of a client's budget that edits may take. Beyond it, chunks wait and are then sent whole, nearest first.
+    /// </summary>
+    private const float EditShareMax = 0.4f;
+
+    /// <summary>Edits of a chunk this near to a player do not wait for the budget, because its prediction needs them.</summary>
+    private const float UrgentMetres = 4;
+
+    // By distance from the one in the middle.
+    private static readonly (int X, int Y, int Z)[] Around =
+    [
+        .. from x in Enumerable.Range(-NearChunks, 2 * NearChunks + 1)
+           from y in Enumerable.Range(-NearChunks, 2 * NearChunks + 1)
+           from z in Enumerable.Range(-NearChunks, 2 * NearChunks + 1)
+           let distance = x * x + y * y + z * z
+           where distance <= NearChunks * NearChunks
+           orderby distance
+           select (x, y, z),
+    ];
+
+    private readonly byte[] _part = new byte[ProtocolLimits.GroundBytesMax];
+
+    /// <summary>The bytes a second that edits leave of a client's budget. Urgent ones may exceed their share.</summary>
+    public static int BudgetLeft(Client client, int budget) => Math.Max(budget - (int)client.Terrain.EditBytes, budget / 3);
+
+    /// <summary>Another server changes the client's terrain from now on. If its player comes back, the client lists its chunks again.</summary>
+    public static void OnMoved(Client client, string? to) => client.Terrain.IsKnown = false;
+
+    /// <summary>A client said which edits it has.</summary>
+    public static void OnHeld(Client client, ReadOnlySpan<byte> message)
+    {
+        Span<GroundStamp> chunks = stackalloc GroundStamp[ProtocolLimits.GroundChunksMax];
+        if (client.Player is null || !GroundHeld.TryRead(message, chunks, out var count))
+            return;
+
+        client.Terrain.IsKnown = true;
+        client.Terrain.Checked = default;
+        client.Terrain.Chunks.Clear();
+        foreach (var held in chunks[..count])
+            client.Terrain.Chunks[held.Chunk] = held.Stamp;
+    }
+
+    /// <summary>An edit was made in a region of ours.</summary>
+    public void Changed(OwnedRegion region, TerrainChanges changes)
+    {
+        for (var i = 0; i < changes.Count; i++)
+        {
+            var chunk = changes.Chunk(i);
+            var bytes = changes.Bytes(i);
+            var before = terrain.StampOf(chunk);
+            var stamp = region.Log.NextStamp(region.Epoch);
+            region.Unsaved.Chunks[chunk] = region.Log.Chunk(chunk, stamp, isChange: true, isSaved: false, bytes);
+            terrain.Changed(chunk, stamp);
+            TellClients(chunk, before, bytes);
+            feeds.Changed(region, chunk, before, bytes);
+        }
+    }
+
+    public void Step()
+    {
+        foreach (var region in regions.Due)
+        {
+            foreach (var player in region.Players)
+            {
+                if (!region.IsAuthoritative || player.Client is not { Terrain.IsKnown: true } client)
+                    continue;
+
+                var path = client.Path;
+                client.Terrain.EditBytes = client.Terrain.EditBytes < 1 ? 0 : client.Terrain.EditBytes * (1 - 1f / ProtocolLimits.TickRate);
+                client.Terrain.Credit = Math.Min(client.Terrain.Credit + path.BytesPerSecondMax / (2 * ProtocolLimits.TickRate), path.BytesPerSecondMax / 4);
+                if ((context.Tick + (uint)client.Connection) % TicksPerLook == 0)
+                    Look(player, client);
+            }
+        }
+    }
+
+    private void TellClients(ChunkId chunk, ulong before, ReadOnlySpan<byte> change)
+    {
+        foreach (var player in players.All)
+        {
+            // Who has another state, or no room now, gets all of the chunk at a next look.
+            if (player.Client is { Terrain.IsKnown: true } client && IsNear(player, chunk) && HasRoom(client) && MayUpdate(player, chunk) &&
+                client.Terrain.Chunks.GetValueOrDefault(chunk) == before && (before != 0 || client.Terrain.Chunks.Count < ProtocolLimits.GroundChunksMax))
+                client.Terrain.EditBytes += Send(client, new GroundDelta(chunk, terrain.StampOf(chunk), isChange: true, change));
+        }
+    }
+
+    private void Look(Player player, Client client)
+    {
+        var centre = ChunkId.At(player.Place);
+        if (client.Terrain.Checked == (centre, terrain.Revision))
+            return;
+
+        var isAll = true;
+        foreach (var (x, y, z) in Around)
+        {
+            var chunk = centre.Neighbour(x, y, z);
+            if (client.Terrain.Chunks.GetValueOrDefault(chunk) == terrain.StampOf(chunk))
+                continue;
+            if (!copies.IsKnown(chunk) || (client.Terrain.Chunks.ContainsKey(chunk) && !MayUpdate(player, chunk)))
+            {
+                isAll = false;
+                continue;
+            }
+
+            if (!HasRoom(client))
+                return;
+
+            if (client.Terrain.Chunks.Count == ProtocolLimits.GroundChunksMax && !client.Terrain.Chunks.ContainsKey(chunk) && !TryForgetFarther(player, client, chunk))
+                return;
+            SendAll(client, chunk);
+        }
+
+        if (isAll)
+            client.Terrain.Checked = (centre, terrain.Revision);
+    }
+
+    private void SendAll(Client client, ChunkId chunk)
+    {
+        // Terrain that is new to a client comes only once, and as fast as its link allows.
+        var isUpdate = client.Terrain.Chunks.ContainsKey(chunk);
+        var stamp = terrain.StampOf(chunk);
+        for (var next = 0; next < ChunkDelta.BlocksMax;)
+        {
+            var isChange = next > 0;
+            var length = terrain.Field.EncodeDelta(chunk, _part, ref next);
+            var bytes = Send(client, new GroundDelta(chunk, stamp, isChange, _part.AsSpan(0, length)));
+            client.Terrain.EditBytes += isUpdate ? bytes : 0;
+        }
+    }
+
+    /// <summary>Makes room for a nearer chunk: the client forgets the farthest that it has.</summary>
+    private bool TryForgetFarther(Player player, Client client, ChunkId chunk)
+    {
+        var centre = ChunkId.At(player.Place);
+        var farthest = client.Terrain.Chunks.Keys.MaxBy(held => Distance(held, centre));
+        if (Distance(farthest, centre) <= Distance(chunk, centre))
+            return false;
+
+        Send(client, new GroundDelta(farthest, 0, isChange: false, ChunkDelta.None));
+        return true;
+    }
+
+    /// <summary>Returns the bytes that it takes, with the transport's header.</summary>
+    private int Send(Client client, in GroundDelta delta)
+    {
+        if (delta.Stamp == 0)
+            client.Terrain.Chunks.Remove(delta.Chunk);
+        else
+            client.Terrain.Chunks[delta.Chunk] = delta.Stamp;
+
+        var length = delta.Write(context.Output.Reserve(GroundDelta.HeaderSize + delta.Delta.Length));
+        context.Output.CommitClient(client.Connection, length, Delivery.Bulk);
+        client.Terrain.Credit -= length;
+        return length + SealedConnection.Overhead;
+    }
+
+    private bool MayUpdate(Player player, ChunkId chunk) =>
+        player.Client!.Terrain.EditBytes < EditShareMax * context.Options.SnapshotBytesPerSecondMax ||
+        IsUrgent(player.Place.RelativeTo(chunk.Origin));
+
+    private static bool IsUrgent(Vector3 inChunk) =>
+        Vector3.Distance(inChunk, Vector3.Clamp(inChunk, Vector3.Zero, new Vector3(ChunkId.EdgeMetres))) < UrgentMetres;
+
+    /// <summary>Half of what the way bears goes to the ground, a quarter of a second's bytes at once.</summary>
+    private static bool HasRoom(Client client) => client.Terrain.Credit > 0 && client.Path.BulkBytesWaiting < client.Path.BytesPerSecondMax / 4;
+
+    private static bool IsNear(Player player, ChunkId chunk) => Distance(ChunkId.At(player.Place), chunk) <= NearChunks * NearChunks;
+
+    private static long Distance(ChunkId a, ChunkId b)
+    {
+        long x = a.X - b.X, y = a.Y - b.Y, z = a.Z - b.Z;
+        return x * x + y * y + z * z;
+    }
+}

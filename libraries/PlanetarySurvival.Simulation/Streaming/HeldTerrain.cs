@@ -1,0 +1,40 @@
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulation.Streaming;
+
+/// <summary>The terrain edits that a client has, and its budget for more.</summary>
+internal sealed class HeldTerrain
+{
+    /// <summary>Whether the client has listed its edited chunks since it began to follow this server.</summary>
+    public bool IsKnown { get; set; }
+
+    /// <summary>The edited chunks that the client has, and the stamp of each one's state.</summary>
+    public Dictionary<ChunkId, ulong> Chunks { get; } = [];
+
+    /// <summary>The client has all that was near this chunk at this revision of the terrain.</summary>
+    public (ChunkId Centre, uint Revision) Checked { get; set; }
+
+    /// <summary>The bytes of terrain that may be sent. It grows with time, and may fall below 0 by one message.</summary>
+    public int Credit { get; set; }
+
+    /// <summary>Bytes of about the last second that kept its terrain up to date. They are taken from the budget of its snapshots.</summary>
+    public float EditBytes { get; set; }
+}
+
+internal static class HeldTerrainPart
+{
+    private static readonly Part<Client, HeldTerrain> Part = new(_ => new());
+
+    extension(Client client)
+    {
+        public HeldTerrain Terrain => Part.Of(client);
+    }
+}

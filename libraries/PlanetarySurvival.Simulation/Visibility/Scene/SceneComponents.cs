@@ -1,0 +1,42 @@
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+
+namespace PlanetarySurvival.Simulation.Visibility;
+
+/// <summary>The visible components of the entities in a <see cref="Scene"/>, by row. Each change gets a version that no row has had before.</summary>
+internal sealed class SceneComponents
+{
+    private readonly Row[] _rows = new Row[Scene.EntitiesMax];
+    private uint _version;
+
+    public void Set(Scene scene, int row, ReadOnlySpan<byte> components, bool isPassable)
+    {
+        ref var known = ref _rows[row];
+        var serial = scene.Entities[row].Serial;
+        if (known.Serial == serial && known.IsPassable == isPassable && components.SequenceEqual(known.Bytes.AsSpan(0, known.Length)))
+            return;
+
+        var bytes = known.Bytes is { } reused && reused.Length >= components.Length ? reused : new byte[Math.Max(64, 2 * components.Length)];
+        components.CopyTo(bytes);
+        known = new Row(serial, ++_version, isPassable, bytes, components.Length);
+    }
+
+    /// <summary>0 for an entity that cannot have components.</summary>
+    public uint VersionOf(Scene scene, int row) => _rows[row].Serial == scene.Entities[row].Serial ? _rows[row].Version : 0;
+
+    public ComponentUpdate UpdateOf(Scene scene, int row) => new()
+    {
+        Id = scene.TraitsOf(row).Id,
+        IsPlayer = scene.TraitsOf(row).Kind == EntityKind.Avatar,
+        IsPassable = _rows[row].IsPassable,
+        Components = _rows[row].Bytes.AsSpan(0, _rows[row].Length),
+    };
+
+    private readonly record struct Row(uint Serial, uint Version, bool IsPassable, byte[]? Bytes, int Length);
+}

@@ -1,0 +1,63 @@
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Simulation.Paths;
+using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+
+namespace PlanetarySurvival.Simulation.Visibility;
+
+/// <summary>What every client's view reads of an entity in a <see cref="Scene"/>. It is small, because that is bound by cache misses.</summary>
+internal struct SceneEntity
+{
+    private const uint RestTicks = 16;
+
+    /// <summary>Where it is, or was last.</summary>
+    public GridPlace Place;
+
+    /// <summary>Counts the entities that had this row.</summary>
+    public uint Serial;
+
+    /// <summary>The last tick in which it was shown.</summary>
+    public uint Tick;
+
+    public uint ChangedTick;
+
+    /// <summary>Metres a second, over the last ticks.</summary>
+    public float Speed;
+
+    /// <summary>For a ghost, the tick in which it took its present state; otherwise 0. See <see cref="Scene.ShowGhost"/>.</summary>
+    public uint SampleTick;
+
+    /// <summary>Counts a ghost's samples, and wraps.</summary>
+    public byte Samples;
+
+    public EntityKind Kind;
+
+    public EntityGroup Group;
+
+    /// <summary>Whether only clients that know the game can decode it.</summary>
+    public readonly bool NeedsGame => Kind > EntityKind.Box;
+
+    public bool IsPresent;
+
+    /// <summary>Whether nothing of it has changed for a while.</summary>
+    public readonly bool IsAtRest => Tick - ChangedTick >= RestTicks;
+
+    /// <summary>Whether it has changed within the ticks that are kept. Otherwise the scene holds only its present state.</summary>
+    public bool HasHistory;
+
+    /// <summary>Whether it stays without being shown again; see <see cref="Scene.TryKeep"/>.</summary>
+    public bool IsKept;
+}
+
+/// <summary>The kinds of entity that share a client's slots and bandwidth, in the order in which they get what is spare.</summary>
+internal enum EntityGroup : byte
+{
+    Players,
+    GameEntities,
+    Structures,
+    Drops,
+}
