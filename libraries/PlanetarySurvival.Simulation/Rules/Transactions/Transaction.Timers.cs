@@ -23,28 +23,26 @@ internal sealed partial class Transaction
 {
     private const long TimerMillisecondsMax = 366 * 24 * 3_600_000L;
 
-    private readonly List<GameTimer> _timers = [];
-
     private void SetTimer(in Message message, string name, long dueAt)
     {
         if (dueAt > Now + TimerMillisecondsMax)
             throw Exceeded($"sets the timer {name} for more than a year ahead");
-        if (_timers.Count >= EffectsMax)
+        if (_messages.Timers.Count >= EffectsMax)
             throw Exceeded($"sets more than {EffectsMax} timers");
 
         // The first one takes the place of the timer that fires. Otherwise a full region would hold up all timers that repeat.
-        if (_timers.Count > 0 || _trigger.Timer == default)
+        if (_messages.Timers.Count > 0 || _trigger.Timer == default)
             AwaitTimerRoom(message, name);
 
         var isDeparting = !message.To.Id.IsPlayer && _region.IsDeparting(new BodyId(message.To.Id.Value));
-        _timers.Add(new GameTimer(message, Math.Max(dueAt, Now)) { IsDetached = isDeparting });
+        _messages.Timers.Add(new GameTimer(message, Math.Max(dueAt, Now)) { IsDetached = isDeparting });
     }
 
     private void AwaitTimerRoom(in Message message, string name)
     {
         var timers = _region.Bodiless.Timers;
-        var room = Timers.CountMax - timers.Count - _timers.Count;
-        var own = timers.From(message.From.Id) + _timers.Count;
+        var room = Timers.CountMax - timers.Count - _messages.Timers.Count;
+        var own = timers.From(message.From.Id) + _messages.Timers.Count;
         if (room <= 0)
             AwaitRoom($"the timer {name}", $"its region has {Timers.CountMax} timers");
         else if (own > 0 && own >= (IsFirstVisit ? room : room / 4))

@@ -21,11 +21,13 @@ using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
-// What a handler changes.
+// The entities that a handler creates, and what it does to its own.
 internal sealed partial class Transaction
 {
     /// <summary>Further outside its region, a new body would have no physics.</summary>
     private const double OutsideMetresMax = BodyWorld.MarginMetres - 10;
+
+    private readonly SpawnEffect _spawns = new();
 
     public override bool IsSolid
     {
@@ -43,7 +45,7 @@ internal sealed partial class Transaction
     {
         Require(_entity.IsOfGame, nameof(Despawn), "a static, rigid or walking entity");
         if (_trigger.Event != PlayerEvent.Removed)
-            _effects.Despawned = 1;
+            _tally.Despawned = 1;
     }
 
     public override void Log(string text)
@@ -66,13 +68,13 @@ internal sealed partial class Transaction
         if (time.TotalMinutes is < 0 or > 5)
             throw new ArgumentOutOfRangeException(nameof(time), $"A player can linger for up to five minutes, not for {time}.");
 
-        _lingerTicks = Math.Max(_lingerTicks, (uint)(time.TotalSeconds * ProtocolLimits.TickRate));
+        _subject.LingerTicks = Math.Max(_subject.LingerTicks, (uint)(time.TotalSeconds * ProtocolLimits.TickRate));
     }
 
     public override void DropInventory()
     {
         Player(nameof(DropInventory));
-        _dropsInventory = true;
+        _items.DropsInventory = true;
     }
 
     public override void Teleport(WorldPosition place)
@@ -83,12 +85,12 @@ internal sealed partial class Transaction
                 nameof(place), $"{place} is the planet's centre, or more than 1000 m above its mean surface.");
 
         if (_player is not null)
-            _destination = new Teleport(0, place, IsToSpawn: false);
+            _motion.Destination = new Teleport(0, place, IsToSpawn: false);
         else
             Send(Order(MessagePurpose.Move, _self, new PlaceOrder(place).Write(stackalloc byte[PlaceOrder.Bytes]), default), "a teleport");
     }
 
-    public override void Respawn() => _destination = new Teleport(0, context.Options.SpawnPlace(context.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
+    public override void Respawn() => _motion.Destination = new Teleport(0, context.Options.SpawnPlace(context.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
 
     public override void Jump() => _entity = _entity with { Gait = Walker(nameof(Jump)) with { Jumps = true } };
 
@@ -134,7 +136,7 @@ internal sealed partial class Transaction
             AwaitReplacement(component);
 
         var room = kind.Motion == EntityMotion.Rigid ? _region.Entities.RoomForDrops : _region.Entities.RoomForEntities;
-        if (IsFirstVisit && !MayPopulate(place, room - _created.Count))
+        if (IsFirstVisit && !MayPopulate(place, room - _spawns.Created.Count))
             return default;
 
         var centre = DoubleVector.From(kind.Motion == EntityMotion.Walking ? Vertical.Above(place, 1) : place);
@@ -145,9 +147,9 @@ internal sealed partial class Transaction
         var length = 0;
         ComponentBlock.TrySet(block, ref length, component?.Number ?? 0, value);
         Expiry.TrySet(block, ref length, Expiry.After(kind.Lifetime, context.RunningTime));
-        _created.Add(EntityRecord.Spawned(_region.NextBody(), kind, place) with { Components = new EntityComponents(block[..length]) });
-        _effects.Spawned++;
-        return _created[^1].Body.Id;
+        _spawns.Created.Add(EntityRecord.Spawned(_region.NextBody(), kind, place) with { Components = new EntityComponents(block[..length]) });
+        _tally.Spawned++;
+        return _spawns.Created[^1].Body.Id;
     }
 
     private WorldPosition LootPlace()
@@ -156,8 +158,8 @@ internal sealed partial class Transaction
         return Ruins.IsWayClear(Middle, above, solids, _entity.Body.Id) ? above : Middle;
     }
 
-    private bool HasRoom(int room, WorldPosition place) => _created.Count < EffectsMax
-        ? room > _created.Count && _region.Id.DistanceMetres(place) < OutsideMetresMax
+    private bool HasRoom(int room, WorldPosition place) => _spawns.Created.Count < EffectsMax
+        ? room > _spawns.Created.Count && _region.Id.DistanceMetres(place) < OutsideMetresMax
         : throw Exceeded($"creates more than {EffectsMax} entities");
 
     private Player Player(string method)
@@ -181,5 +183,36 @@ internal sealed partial class Transaction
         if (!isMet)
             throw new InvalidOperationException($"{member} needs {subject}, but the handler runs on '{SelfName}'.");
         return ref _entity;
+    }
+
+    private sealed class SpawnEffect : Effect
+    {
+        public List<EntityRecord> Created { get; } = [];
+
+        public override void Reset() => Created.Clear();
+
+        // Only adding an entity shows whether the region can hold it. If one fails, the earlier ones are removed again.
+        public override void Check(Transaction run)
+        {
+            var (entities, grabbed) = (run._region.Entities, run._hands.Grabbed);
+
+            // An entity that was grabbed and released again is still in the region. Replacing it cannot be undone, so it goes last.
+            for (var i = 0; i < Created.Count - 1 && run._hands.IsReleased; i++)
+            {
+                if (Created[i].Body.Id == grabbed)
+                    (Created[i], Created[^1]) = (Created[^1], Created[i]);
+            }
+
+            for (var i = 0; i < Created.Count && run._refusal == ActionRefusal.None; i++)
+            {
+                var id = Created[i].Body.Id;
+                if (id == grabbed ? entities.TryReplace(id, Created[i]) : entities.Add(Created[i]) == BodyRefusal.None)
+                    continue;
+
+                foreach (var added in Created[..i])
+                    entities.Remove(added.Body.Id);
+                throw run.Exceeded($"creates something at {Created[i].Body.Place}, where the region cannot hold it");
+            }
+        }
     }
 }

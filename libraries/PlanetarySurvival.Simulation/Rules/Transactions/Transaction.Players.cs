@@ -25,11 +25,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 // A player's body, and the entities in its hands.
 internal sealed partial class Transaction
 {
-    private readonly HandState[] _hands = [new(), new()];
-
-    // The entity that leaves the region for a hand.
-    private BodyId? _grabbed;
-    private bool _isReleased;
+    private readonly HandEffect _hands = new();
 
     public override GameRay Head => Poses.InWorld(Player(nameof(Head)).Pose.ToPose().Head, _self.Place, _player!.Yaw);
 
@@ -44,7 +40,7 @@ internal sealed partial class Transaction
     {
         var held = Read(hand, nameof(Grab));
         var id = new BodyId(_trigger.Target.Id.IsPlayer || _trigger.Event is not null ? 0 : _trigger.Target.Id.Value);
-        if (!held.IsEmpty || _grabbed is not null)
+        if (!held.IsEmpty || _hands.Grabbed is not null)
         {
             Refuse(ActionRefusal.Full);
         }
@@ -62,7 +58,7 @@ internal sealed partial class Transaction
         {
             var components = entity.Components;
             Hold(held, new HeldEntity(id, entity.Type, entity.Revision + 1, components.Bytes));
-            _grabbed = id;
+            _hands.Grabbed = id;
             _player!.Crossing.Visit();
         }
     }
@@ -78,9 +74,9 @@ internal sealed partial class Transaction
             place = Middle;
         if (held.IsEmpty || Game.TypeOf(held.Type) is not { } type)
             Refuse(ActionRefusal.NotCarried);
-        else if (held.Id != _grabbed && _region.Entities.Contains(held.Id))
+        else if (held.Id != _hands.Grabbed && _region.Entities.Contains(held.Id))
             Refuse(ActionRefusal.TooSoon);
-        else if (!HasRoom(held.Id == _grabbed ? int.MaxValue : _region.Entities.RoomForDrops, place))
+        else if (!HasRoom(held.Id == _hands.Grabbed ? int.MaxValue : _region.Entities.RoomForDrops, place))
             Refuse(ActionRefusal.Full);
         else
             Release(held, type, place, Propulsion.Bounded(DoubleVector.From(metresPerSecond)).ToSingle());
@@ -95,7 +91,7 @@ internal sealed partial class Transaction
             return default;
 
         Hold(held, new HeldEntity(_region.NextBody(), kind.Number, 0, []));
-        _effects.Spawned++;
+        _tally.Spawned++;
         return held.Id;
     }
 
@@ -105,7 +101,7 @@ internal sealed partial class Transaction
             return;
 
         Hold(held, default);
-        _effects.Despawned++;
+        _tally.Despawned++;
     }
 
     private protected override Span<byte> OpenHeld(Hand hand, Layout component)
@@ -116,16 +112,9 @@ internal sealed partial class Transaction
             : throw new InvalidOperationException($"The {hand} hand holds nothing that is declared With<{component.Name}>().");
     }
 
-    private void BeginHands()
-    {
-        _grabbed = null;
-        _isReleased = false;
-        _hands[0].IsRead = _hands[1].IsRead = false;
-    }
-
     private HandState Read(Hand hand, string member)
     {
-        var held = _hands[hand == Hand.Left ? 0 : 1];
+        var held = hand == Hand.Left ? _hands.Left : _hands.Right;
         var player = Player(member);
         if (!held.IsRead)
             Hold(held, HeldEntity.In(player.Game.Components, hand, stackalloc byte[HeldEntity.PlayerBytes]));
@@ -148,30 +137,57 @@ internal sealed partial class Transaction
         held.Components.SetExpiry(Expiry.After(type.Lifetime, context.RunningTime));
         held.Components.Close(ComponentBlock.EntityBytesMax);
         var entity = EntityRecord.Of(new HeldEntity(held.Id, held.Type, held.Revision + 1, held.Components.Block), type, place);
-        _created.Add(entity with { Body = entity.Body with { Velocity = velocity } });
-        _isReleased |= held.Id == _grabbed;
+        _spawns.Created.Add(entity with { Body = entity.Body with { Velocity = velocity } });
+        _hands.IsReleased |= held.Id == _hands.Grabbed;
         Hold(held, default);
     }
 
-    private void CloseHands()
+    private sealed class HandEffect : Effect
     {
-        if (!_hands[0].IsRead && !_hands[1].IsRead)
-            return;
+        public HandState Left { get; } = new();
 
-        Span<byte> bytes = stackalloc byte[HeldEntity.PlayerBytes];
-        HeldEntity.In(_components.Block, Hand.Left, bytes);
-        for (var i = 0; i < _hands.Length; i++)
+        public HandState Right { get; } = new();
+
+        /// <summary>The entity that leaves the region for a hand.</summary>
+        public BodyId? Grabbed { get; set; }
+
+        /// <summary>Whether the same transaction has released it again.</summary>
+        public bool IsReleased { get; set; }
+
+        public override void Reset()
         {
-            if (_hands[i] is not { IsRead: true } held)
-                continue;
-
-            held.Components.Close(ComponentBlock.EntityBytesMax);
-            if (held.Components.Block.Length > HeldEntity.ComponentBytesMax)
-                throw Exceeded($"holds an entity with more than {HeldEntity.ComponentBytesMax} bytes of components");
-            new HeldEntity(held.Id, held.Type, held.Revision, held.Components.Block).Write(bytes, i == 0 ? Hand.Left : Hand.Right);
+            Grabbed = null;
+            IsReleased = Left.IsRead = Right.IsRead = false;
         }
 
-        _components.SetReserved(bytes);
+        public override void Check(Transaction run)
+        {
+            if (!Left.IsRead && !Right.IsRead)
+                return;
+
+            Span<byte> bytes = stackalloc byte[HeldEntity.PlayerBytes];
+            HeldEntity.In(run._components.Block, Hand.Left, bytes);
+            foreach (var held in (ReadOnlySpan<HandState>)[Left, Right])
+            {
+                if (!held.IsRead)
+                    continue;
+
+                held.Components.Close(ComponentBlock.EntityBytesMax);
+                if (held.Components.Block.Length > HeldEntity.ComponentBytesMax)
+                    throw run.Exceeded($"holds an entity with more than {HeldEntity.ComponentBytesMax} bytes of components");
+                new HeldEntity(held.Id, held.Type, held.Revision, held.Components.Block).Write(bytes, held == Left ? Hand.Left : Hand.Right);
+            }
+
+            run._components.SetReserved(bytes);
+        }
+
+        public override void Commit(Transaction run)
+        {
+            if (Grabbed is { } grabbed && !IsReleased)
+                run._region.Entities.Remove(grabbed);
+            if (run._player is not null && (Grabbed is not null || run._messages.Timers.Count > 0))
+                run.DepositTimersOfHands();
+        }
     }
 
     /// <summary>What a hand holds while a handler runs.</summary>

@@ -32,14 +32,11 @@ internal sealed partial class Transaction(
     public static readonly Handler Nothing = new("the mesh", static _ => { });
 
     private static readonly Handler Upgrade = new(nameof(GameBuilder.Replaces), static c => ((Transaction)c).UpgradeComponents());
-    private static readonly Handler DespawnOnly = new(nameof(EntityType.ExpiresAfter), static c => ((Transaction)c)._effects.Despawned = 1);
+    private static readonly Handler DespawnOnly = new(nameof(EntityType.ExpiresAfter), static c => ((Transaction)c)._tally.Despawned = 1);
 
     private readonly HandlerLog _log = new(context);
     private readonly ComponentScratch _components = new();
     private readonly byte[] _payload = new byte[Layout.ComponentBytesMax];
-    private readonly List<EntityRecord> _created = [];
-    private readonly List<Message> _sent = [];
-    private readonly List<Pile> _putDown = [];
     private OwnedRegion _region = null!;
     private Player? _player;
     private EntityRecord _entity;
@@ -48,10 +45,7 @@ internal sealed partial class Transaction(
     private Trigger _trigger;
     private Handler? _last;
     private int _payloadLength;
-    private GameEffects _effects;
-    private Teleport? _destination;
-    private bool _dropsInventory;
-    private uint _lingerTicks;
+    private GameEffects _tally;
     private int _calls;
     private ActionRefusal _refusal;
     private InvalidOperationException? _exceeded;
@@ -83,6 +77,9 @@ internal sealed partial class Transaction(
 
     /// <summary>Lets the simulator fail a handler.</summary>
     public Action<Handler>? AfterHandler { get; set; }
+
+    // In the order in which they are checked, and then committed. Creating entities is the last step that can fail.
+    private Effect[] Effects => field ??= [_messages, _hands, _motion, new ComponentEffect(), _items, _subject, _spawns];
 
     /// <summary>Runs those of the handlers whose component a player has. Returns why nothing changed, if so.</summary>
     public ActionRefusal Run(Player player, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
@@ -173,17 +170,16 @@ internal sealed partial class Transaction(
                 Call(Upgrade);
             ReceiveItems();
             Call(handlers);
-            if (trigger.MustGrab && _grabbed is null && _refusal != ActionRefusal.Elsewhere)
+            if (trigger.MustGrab && _hands.Grabbed is null && _refusal != ActionRefusal.Elsewhere)
                 _refusal = ActionRefusal.OutOfReach;
-            if (_effects.Despawned > 0 && _player is null && trigger.Event != PlayerEvent.Removed)
+            if (_tally.Despawned > 0 && _player is null && trigger.Event != PlayerEvent.Removed)
                 Call(Game.HandlersOf(PlayerEvent.Removed));
             if (trigger.Event is PlayerEvent.ReturnsToSpawn or PlayerEvent.BeforeAction or PlayerEvent.ReadsCopy ||
                 _refusal != ActionRefusal.None)
                 return _refusal;
 
-            Close();
-            if (_refusal == ActionRefusal.None)
-                Create();
+            foreach (var effect in Effects)
+                effect.Check(this);
         }
         catch (Exception exception) when (_last is not null)
         {
@@ -199,9 +195,14 @@ internal sealed partial class Transaction(
             HandlerGuard.End();
         }
 
-        if (_refusal == ActionRefusal.None)
-            Commit();
-        return _refusal;
+        if (_refusal != ActionRefusal.None)
+            return _refusal;
+
+        foreach (var effect in Effects)
+            effect.Commit(this);
+        if (_tally != default)
+            Committed?.Invoke(_region, _tally);
+        return ActionRefusal.None;
     }
 
     private bool Applies(Handler handler) => handler.Component is null || _type?.Has(handler.Component) == true;
@@ -219,40 +220,21 @@ internal sealed partial class Transaction(
 
     private void UpgradeComponents() => _components.Upgrade(Changes, _type);
 
-    private void Close()
-    {
-        CloseHands();
-        CloseMotion();
-        _components.Close(_player is null ? ComponentBlock.EntityBytesMax : ComponentBlock.PlayerBytesMax);
-        CloseItems();
-        if (_type is { IsNamed: true } && _components.Block.IsEmpty)
-            _effects.Despawned = 1;
-    }
-
     private void Begin(in Trigger trigger, ReadOnlySpan<byte> payload)
     {
         // A newer build's message may have more fields.
         _payloadLength = Math.Min(payload.Length, _payload.Length);
         payload[.._payloadLength].CopyTo(_payload);
         _trigger = trigger;
-        _effects = new GameEffects
+        _tally = new GameEffects
         {
             Delivered = trigger.IsMessage && !trigger.IsUndelivered ? 1 : 0,
             Undelivered = trigger.IsUndelivered ? 1 : 0,
             Spawned = trigger.CreatesSelf ? 1 : 0,
         };
         _last = null;
-        _hasItems = false;
-        BeginHands();
-        BeginMotion();
-        _created.Clear();
-        _sent.Clear();
-        _timers.Clear();
-        _putDown.Clear();
-        _lingerTicks = 0;
-        _destination = null;
-        _walk = null;
-        _dropsInventory = false;
+        foreach (var effect in Effects)
+            effect.Reset();
         _calls = 0;
         _foundCount = 0;
         _cellRandomCount = 0;
@@ -296,109 +278,6 @@ internal sealed partial class Transaction(
         AfterHandler?.Invoke(handler);
     }
 
-    private void Commit()
-    {
-        CommitMessages();
-        for (var i = 0; i < _putDown.Count; i++)
-            Loot.PutDown(_region, _putDown[i], LootPlace(), dropsMax: EffectsMax - i);
-        CommitContents();
-        if (_grabbed is { } grabbed && !_isReleased)
-            _region.Entities.Remove(grabbed);
-        if (_player is not null && (_grabbed is not null || _timers.Count > 0))
-            DepositTimersOfHands();
-
-        var hasEffects = _effects != default;
-        if (_player is not null)
-            Commit(_player, hasEffects || _grabbed is not null || _created.Count > 0);
-        else if (_effects.Despawned > 0)
-            _region.Entities.Remove(_entity.Body.Id);
-        else if (_entity.HasBody)
-            CommitEntity();
-        if (_player is null && _effects.Despawned > 0)
-            DropTimersOf(_region, _entity.Body.Id, _trigger.Timer);
-        if (hasEffects)
-            Committed?.Invoke(_region, _effects);
-    }
-
-    // The first change of the state, and the last step that can fail.
-    private void Create()
-    {
-        // An entity that was grabbed and released again is still in the region. Replacing it cannot be undone, so it goes last.
-        for (var i = 0; i < _created.Count - 1 && _isReleased; i++)
-        {
-            if (_created[i].Body.Id == _grabbed)
-                (_created[i], _created[^1]) = (_created[^1], _created[i]);
-        }
-
-        for (var i = 0; i < _created.Count; i++)
-        {
-            var id = _created[i].Body.Id;
-            if (id == _grabbed ? _region.Entities.TryReplace(id, _created[i]) : _region.Entities.Add(_created[i]) == BodyRefusal.None)
-                continue;
-
-            foreach (var added in _created[..i])
-                _region.Entities.Remove(added.Body.Id);
-            throw Exceeded($"creates something at {_created[i].Body.Place}, where the region cannot hold it");
-        }
-    }
-
-    private void Commit(Player player, bool hasEffects)
-    {
-        if (_dropsInventory)
-            PutDownItems(player);
-        if (_lingerTicks > 0)
-            player.Expose(_lingerTicks);
-
-        var isExchange = hasEffects || (_hasItems && _items != player.Items);
-        if (!isExchange && _destination is null && _components.Block.SequenceEqual(player.Game.Components))
-            return;
-
-        if (_hasItems)
-            player.Items = _items;
-        player.Game.Components = _components.Block;
-        player.Game.Destination ??= _destination;
-        player.Changed = player.Unsaved = true;
-        if (isExchange)
-            player.LogExchange();
-    }
-
-    private void PutDownItems(Player player)
-    {
-        foreach (var drop in Ruins.Above(player.Place, OwnItems, _region.NextBody, context, solids))
-        {
-            if (_region.Entities.TryAddLoot(drop.ExpiringAt(context.LootExpiry) with { DroppedBy = player.Id }, context.Options))
-                _items[drop.Item] -= drop.Units;
-        }
-    }
-
-    // A walker's gait alone is logged with its motion, a few times a second.
-    private void CommitEntity()
-    {
-        var resident = _region.Entities.Game.Find(_entity.Body.Id);
-        CommitWalk(resident);
-        _region.Entities.TryGet(_entity.Body.Id, out var before);
-        if (!_components.Block.SequenceEqual(_entity.Components.Bytes) || _entity.IsPassable != before.IsPassable ||
-            _entity.Body.Velocity != before.Body.Velocity)
-        {
-            // A structure's contents may have changed meanwhile.
-            _region.Entities.Change(_entity with
-            {
-                Components = new EntityComponents(_components.Block),
-                Revision = before.Revision + 1,
-                Structure = before.Structure,
-            });
-        }
-        else if (resident is not null && _entity.Gait != before.Gait)
-        {
-            resident.Record = _entity;
-            resident.HasMoved = true;
-            _region.Entities.Changed.Add(_entity.Body.Id);
-        }
-
-        if (_entity.IsPassable != before.IsPassable)
-            regions.WakeNear(_entity.Body.Place, Structure.MetresMax);
-    }
-
     private void AwaitReplacement(Layout component)
     {
         if (Changes.IsGivenUp(component))
@@ -420,4 +299,22 @@ internal sealed partial class Transaction(
     }
 
     private InvalidOperationException Exceeded(string limit) => _exceeded ??= new InvalidOperationException($"The handler {limit}.");
+
+    /// <summary>One kind of change, which handlers collect in copies.</summary>
+    private abstract class Effect
+    {
+        public virtual void Reset()
+        {
+        }
+
+        /// <summary>After the last handler. It may refuse the transaction or throw.</summary>
+        public virtual void Check(Transaction run)
+        {
+        }
+
+        /// <summary>After all checks have passed. It cannot fail.</summary>
+        public virtual void Commit(Transaction run)
+        {
+        }
+    }
 }

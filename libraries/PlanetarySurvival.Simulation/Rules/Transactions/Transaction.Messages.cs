@@ -20,6 +20,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 // The messages that a handler sends.
 internal sealed partial class Transaction
 {
+    private readonly MessageEffect _messages = new();
+
     public override EntityId Sender => _trigger.Sender;
 
     public override EntityAddress SenderAddress => _trigger.Message?.From ?? default;
@@ -67,15 +69,15 @@ internal sealed partial class Transaction
 
     private void Send(in Message message, string name)
     {
-        if (_sent.Count >= EffectsMax && message.Purpose != MessagePurpose.Returned)
+        if (_messages.Sent.Count >= EffectsMax && message.Purpose != MessagePurpose.Returned)
             throw Exceeded($"sends more than {EffectsMax} messages");
 
         var (pending, usesReserve) = (_region.Bodiless.Messages, _trigger.IsUndelivered || _trigger.IsOnce);
-        if ((usesReserve ? pending.RoomWithReserve : pending.Room) <= Outbox.Count + _sent.Count)
+        if ((usesReserve ? pending.RoomWithReserve : pending.Room) <= Outbox.Count + _messages.Sent.Count)
             AwaitRoom(name, "its region has too many pending messages");
         else if (!usesReserve && WhoseShareIsUsedUp(message) is { } who)
             AwaitRoom(name, $"{who} has used up its share of the region's pending messages");
-        _sent.Add(message);
+        _messages.Sent.Add(message);
     }
 
     // The items that an undelivered message still has go back to its sender, once.
@@ -96,20 +98,6 @@ internal sealed partial class Transaction
         Await($"there is room for {what}: {cause}");
     }
 
-    private void CommitMessages()
-    {
-        foreach (var message in _sent)
-        {
-            if (message.Purpose == MessagePurpose.Move)
-                DropTeleportsOf(message.From.Id);
-            Outbox.Enqueue((_region, message));
-        }
-
-        foreach (var timer in _timers)
-            _region.Bodiless.Put(timer);
-        _effects.Sent = _sent.Count + _timers.Count;
-    }
-
     // Shares shrink as the region fills, so several busy senders leave room too. Each destination has its own, so that a closed region
     // holds up nothing else (rule F8). A sender without pending messages needs only room.
     private string? WhoseShareIsUsedUp(in Message message)
@@ -117,7 +105,7 @@ internal sealed partial class Transaction
         var messages = _region.Bodiless.Messages;
         var room = messages.Room - Outbox.Count;
         var pending = messages.From(_self.Id);
-        if (pending + Outbox.Count + _sent.Count < room / 4 && messages.Count < room)
+        if (pending + Outbox.Count + _messages.Sent.Count < room / 4 && messages.Count < room)
             return null;
 
         var leaves = message.Travels && !_region.Id.Contains(message.To.Place);
@@ -129,6 +117,33 @@ internal sealed partial class Transaction
         pending = leaves ? outgoing.FromSenderToTarget : pending - outgoing.FromSender;
         foreach (var (_, queued) in Outbox)
             pending += queued.From.Id == _self.Id ? 1 : 0;
-        return (pending > 0 && pending + _sent.Count >= room / 4) || (leaves && outgoing.FromSender >= room) ? "its entity" : null;
+        return (pending > 0 && pending + _messages.Sent.Count >= room / 4) || (leaves && outgoing.FromSender >= room) ? "its entity" : null;
+    }
+
+    private sealed class MessageEffect : Effect
+    {
+        public List<Message> Sent { get; } = [];
+
+        public List<GameTimer> Timers { get; } = [];
+
+        public override void Reset()
+        {
+            Sent.Clear();
+            Timers.Clear();
+        }
+
+        public override void Commit(Transaction run)
+        {
+            foreach (var message in Sent)
+            {
+                if (message.Purpose == MessagePurpose.Move)
+                    run.DropTeleportsOf(message.From.Id);
+                run.Outbox.Enqueue((run._region, message));
+            }
+
+            foreach (var timer in Timers)
+                run._region.Bodiless.Put(timer);
+            run._tally.Sent = Sent.Count + Timers.Count;
+        }
     }
 }

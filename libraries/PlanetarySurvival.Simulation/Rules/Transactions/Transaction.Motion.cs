@@ -15,7 +15,10 @@ using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World;
 using PlanetarySurvival.World.Movement;
+using PlanetarySurvival.World.Queries;
+using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -25,8 +28,7 @@ internal sealed partial class Transaction
     private const int PushedPlayerBytesMax = ComponentBlock.PlayerBytesMax - ComponentBlock.HeaderSize - Mobility.ExtendedSize;
 
     private readonly int _playerBytes = game.Players.Components.Sum(component => ComponentBlock.HeaderSize + component.Size);
-    private MovementFactors? _factors;
-    private Vector3 _push;
+    private readonly MotionEffect _motion = new();
 
     public override void SetMovement(double speed, double jump)
     {
@@ -34,7 +36,7 @@ internal sealed partial class Transaction
         if (speed is not (>= 0 and <= 2) || jump is not (>= 0 and <= 2))
             throw Exceeded($"sets the movement factors {speed} and {jump}: the limits are 0 and 2");
 
-        _factors = (_factors ?? Mobility.In(components).Factors) with { SpeedPercent = Percent(speed), JumpPercent = Percent(jump) };
+        _motion.Factors = (_motion.Factors ?? Mobility.In(components).Factors) with { SpeedPercent = Percent(speed), JumpPercent = Percent(jump) };
     }
 
     public override void SetMovement(double speed, double jump, double jetpack)
@@ -44,9 +46,9 @@ internal sealed partial class Transaction
             throw Exceeded($"sets the jetpack factor {jetpack}: the limits are 0 and 2");
 
         var percent = Percent(jetpack);
-        if (percent != 0 && percent != _factors!.Value.JetpackPercent)
+        if (percent != 0 && percent != _motion.Factors!.Value.JetpackPercent)
             RequireMobilityExtension("jetpack factors");
-        _factors = _factors!.Value with { JetpackPercent = percent };
+        _motion.Factors = _motion.Factors!.Value with { JetpackPercent = percent };
     }
 
     private static sbyte Percent(double factor) => (sbyte)Math.Round(100 * factor - 100);
@@ -60,7 +62,7 @@ internal sealed partial class Transaction
             throw Exceeded($"pushes a player by {metresPerSecond} m/s: the limit is {Propulsion.SpeedMetresPerSecondMax} m/s");
 
         RequireMobilityExtension("pushes of players");
-        _push += metresPerSecond;
+        _motion.Push += metresPerSecond;
     }
 
     // Judged by the declared size, so that the outcome does not depend on what a player's components hold at the moment.
@@ -70,25 +72,45 @@ internal sealed partial class Transaction
             throw Exceeded($"uses {feature}, but players' components take {_playerBytes} bytes: the limit is then {PushedPlayerBytesMax}");
     }
 
-    private void BeginMotion()
+    private sealed class MotionEffect : Effect
     {
-        _factors = null;
-        _push = Vector3.Zero;
-    }
+        public MovementFactors? Factors { get; set; }
 
-    private void CloseMotion()
-    {
-        if (_player is null || (_factors is null && _push == Vector3.Zero && _destination is null))
-            return;
+        public Vector3 Push { get; set; }
 
-        var input = _player.Inputs.Applied;
-        var before = Mobility.In(_components.Block);
-        var after = before.ChangedTo(_factors ?? before.Factors, input, PlayerPush.Of(_push, input));
+        /// <summary>Where the player is teleported.</summary>
+        public Teleport? Destination { get; set; }
 
-        // Otherwise the blow that kills a player would knock it back where it respawns.
-        if (_destination is not null)
-            after = after.WithoutPushes();
-        if (after != before)
-            _components.SetReserved(after.Replace(_components.Block, stackalloc byte[Mobility.ExtendedSize]));
+        /// <summary>The walker's last order, if it got any. One without a goal ends the route.</summary>
+        public (DoubleVector? Goal, double MetresPerSecond)? Walk { get; set; }
+
+        public override void Reset() => (Factors, Push, Destination, Walk) = (null, default, null, null);
+
+        public override void Check(Transaction run)
+        {
+            if (run._player is null || (Factors is null && Push == Vector3.Zero && Destination is null))
+                return;
+
+            var input = run._player.Inputs.Applied;
+            var before = Mobility.In(run._components.Block);
+            var after = before.ChangedTo(Factors ?? before.Factors, input, PlayerPush.Of(Push, input));
+
+            // Otherwise the blow that kills a player would knock it back where it respawns.
+            if (Destination is not null)
+                after = after.WithoutPushes();
+            if (after != before)
+                run._components.SetReserved(after.Replace(run._components.Block, stackalloc byte[Mobility.ExtendedSize]));
+        }
+
+        public override void Commit(Transaction run)
+        {
+            if (Walk is null || run._tally.Despawned > 0 || run._region.Entities.Game.Find(run._entity.Body.Id) is not { } walker)
+                return;
+
+            if (Walk is ({ } goal, var metresPerSecond))
+                (walker.Route ??= new Route()).Order(goal, metresPerSecond, run._region.Context.Tick);
+            else
+                walker.Route?.End();
+        }
     }
 }

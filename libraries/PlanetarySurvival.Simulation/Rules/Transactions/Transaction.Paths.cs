@@ -22,9 +22,6 @@ namespace PlanetarySurvival.Simulation.Rules;
 // Where a handler sends its walker.
 internal sealed partial class Transaction
 {
-    // The handler's last order, if it gave any. One without a goal ends the route.
-    private (DoubleVector? Goal, double MetresPerSecond)? _walk;
-
     public override PathStatus WalkTo(WorldPosition place, double metresPerSecond)
     {
         EndWalk(Walker(nameof(WalkTo), metresPerSecond) with { Forward = 0 });
@@ -32,7 +29,7 @@ internal sealed partial class Transaction
             return PathStatus.TooFar;
 
         var goal = DoubleVector.From(place);
-        _walk = (goal, metresPerSecond);
+        _motion.Walk = (goal, metresPerSecond);
         var route = _region.Entities.Game.Find(_entity.Body.Id)?.Route;
         return route?.StatusFor(DoubleVector.From(_self.Place), goal, context.Tick) ?? PathStatus.Searching;
     }
@@ -50,7 +47,7 @@ internal sealed partial class Transaction
     private void EndWalk(Gait gait)
     {
         _entity = _entity with { Gait = gait };
-        _walk = (null, 0);
+        _motion.Walk = (null, 0);
     }
 
     private Gait Walker(string method, double metresPerSecond)
@@ -60,13 +57,5 @@ internal sealed partial class Transaction
             ? gait
             : throw new ArgumentOutOfRangeException(
                 nameof(metresPerSecond), $"The speed must be 0 to {Propulsion.RunMetresPerSecond} m/s: {metresPerSecond}.");
-    }
-
-    private void CommitWalk(GameEntity? walker)
-    {
-        if (_walk is ({ } goal, var metresPerSecond) && walker is not null)
-            (walker.Route ??= new Route()).Order(goal, metresPerSecond, context.Tick);
-        else if (_walk is not null)
-            walker?.Route?.End();
     }
 }
