@@ -1,6 +1,21 @@
 namespace PlanetarySurvival.Simulation.Regions;
 
-/// <summary>The phases of an owned region: it loads, runs, may quiesce for a split or merge, and closes its log before it is released.</summary>
+internal enum RegionPhase : byte
+{
+    Loading,
+    Open,
+
+    /// <summary>The region runs, but starts no transfer of its own accord, because it is about to be split or merged.</summary>
+    Quiescing,
+
+    /// <summary>The log is closed for that split or merge.</summary>
+    Settling,
+
+    /// <summary>The log is closed for a migration, or because the server stops.</summary>
+    Closed,
+}
+
+/// <summary>The phase of an owned region, and whether it may run. In any phase, it may be held or lose its lease.</summary>
 internal sealed class RegionLifecycle(OwnedRegion region, TickContext context)
 {
     /// <summary>A migration waits this long for the actions across the region's borders.</summary>
@@ -23,21 +38,22 @@ internal sealed class RegionLifecycle(OwnedRegion region, TickContext context)
     public bool IsWindingDown => IsQuiescing || IsLogClosed ||
         (region.View.Moving && context.Tick - SuccessorReady?.SinceTick < WindDownTicksMax);
 
-    public bool IsLoaded { get; private set; }
+    public RegionPhase Phase { get; private set; }
+
+    public bool IsLoaded => Phase != RegionPhase.Loading;
 
     /// <summary>Whether it was loaded and its log open when this tick began, and its log has not been closed since.</summary>
     public bool IsRunning { get; private set; }
 
-    /// <summary>No player or rolling item drop starts a transfer, because the region is about to be split or merged.</summary>
-    public bool IsQuiescing { get; private set; }
+    public bool IsQuiescing => Phase is RegionPhase.Quiescing or RegionPhase.Settling;
 
     public uint QuiescingSinceTick { get; private set; }
 
     /// <summary>The earliest tick of the next attempt to quiesce.</summary>
-    public uint QuiesceAgainTick { get; private set; }
+    public uint QuiesceAgainTick { get; set; }
 
     /// <summary>The last log entry is written: the region's state no longer changes.</summary>
-    public bool IsLogClosed { get; private set; }
+    public bool IsLogClosed => Phase is RegionPhase.Settling or RegionPhase.Closed;
 
     public uint LogClosedTick { get; private set; }
 
@@ -52,26 +68,35 @@ internal sealed class RegionLifecycle(OwnedRegion region, TickContext context)
     /// <summary>The region stays closed, for a reason that an operator should know.</summary>
     public void Refuse(RegionClosure closure) => _refusal = closure;
 
-    public void CompleteLoad() => (IsLoaded, _refusal) = (true, null);
-
-    public void BeginQuiescing() => (IsQuiescing, QuiescingSinceTick) = (true, context.Tick);
-
-    public void EndQuiescing() => IsQuiescing = false;
-
-    public void PostponeQuiescing(uint ticks) => (IsQuiescing, QuiesceAgainTick) = (false, context.Tick + ticks);
-
-    public void CloseLog()
+    /// <exception cref="InvalidOperationException">No region goes from its phase to that one.</exception>
+    public void Enter(RegionPhase next)
     {
-        region.Log.Sealed();
-        (IsLogClosed, LogClosedTick) = (true, context.Tick);
-        region.BeginTick(context.Now);
-    }
+        switch (Phase, next)
+        {
+            case (RegionPhase.Loading, RegionPhase.Open):
+                _refusal = null;
+                break;
+            case (RegionPhase.Open, RegionPhase.Quiescing):
+                QuiescingSinceTick = context.Tick;
+                break;
+            case (RegionPhase.Open or RegionPhase.Quiescing, RegionPhase.Closed) or (RegionPhase.Quiescing, RegionPhase.Settling):
+                region.Log.Sealed();
+                LogClosedTick = context.Tick;
+                Phase = next;
+                region.BeginTick(context.Now);
+                break;
+            case (RegionPhase.Settling or RegionPhase.Closed, RegionPhase.Open):
+                // A new entry tells the replica that the region stays. It would otherwise expect to be promoted.
+                region.Log.Saved(region.Durability.DatabaseNumber);
+                NeedsFinalCheckpoint = false;
+                break;
+            case (RegionPhase.Quiescing, RegionPhase.Open) or (RegionPhase.Settling, RegionPhase.Closed):
+            case var _ when next == Phase:
+                break;
+            default:
+                throw new InvalidOperationException($"Region {region.Id} cannot go from {Phase} to {next}.");
+        }
 
-    /// <summary>The region stays. A new entry tells the replica so, which would otherwise expect to be promoted.</summary>
-    public void ReopenLog()
-    {
-        if (IsLogClosed)
-            region.Log.Saved(region.Durability.DatabaseNumber);
-        IsLogClosed = NeedsFinalCheckpoint = false;
+        Phase = next;
     }
 }

@@ -171,7 +171,7 @@ public class OwnedRegionTests
     internal static OwnedRegion Of(RegionView view)
     {
         var region = new OwnedRegion(view, new TickContext(view.Owner!, view.OwnerIncarnation, new Planet(7, 8000), new()));
-        region.Lifecycle.CompleteLoad();
+        region.Lifecycle.Enter(RegionPhase.Open);
         return region;
     }
 

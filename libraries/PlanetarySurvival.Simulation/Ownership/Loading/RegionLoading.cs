@@ -168,7 +168,7 @@ internal sealed class RegionLoading(TickContext context, OwnedRegions regions, G
     {
         region.Opening.LoadingTerrain = null;
         region.Opening.LoadingReplica = null;
-        region.Lifecycle.CompleteLoad();
+        region.Lifecycle.Enter(RegionPhase.Open);
     }
 
     private void Fail(OwnedRegion region, RegionClosure? closure)

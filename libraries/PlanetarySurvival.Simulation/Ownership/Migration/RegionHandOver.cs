@@ -48,10 +48,9 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
     private void Move(OwnedRegion region)
     {
         var (lifecycle, durability) = (region.Lifecycle, region.Durability);
-        lifecycle.EndQuiescing();
         var moves = MayMove(region);
-        if (lifecycle.IsLogClosed && !moves)
-            lifecycle.ReopenLog();
+        if (lifecycle.IsLoaded)
+            lifecycle.Enter(lifecycle.IsLogClosed && moves ? RegionPhase.Closed : RegionPhase.Open);
         if (MigrationSource.Applies(region, context))
             return;
 
@@ -99,7 +98,7 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
 
         if (!region.Lifecycle.IsLogClosed)
             Seal(region);
-        region.Lifecycle.EndQuiescing();
+        region.Lifecycle.Enter(RegionPhase.Closed);
         region.Lifecycle.NeedsFinalCheckpoint = true;
         if (region.Durability.PendingSave is null && !IsInDatabase(region))
             saves.Prepare(region);
@@ -111,37 +110,43 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
         _group.Clear();
         foreach (var region in regions)
         {
-            if (!region.Lease.HasEnded && (isWhole ? region.Id == id : region.Id.Parent == id && region.View.Uniting))
+            if (region is { Lease.HasEnded: false, Lifecycle.IsLoaded: true } &&
+                (isWhole ? region.Id == id : region.Id.Parent == id && region.View.Uniting))
                 _group.Add(region);
         }
 
         if (_group.Count != (isWhole ? 1 : 8) || context.Tick < _group[0].Lifecycle.QuiesceAgainTick)
             return;
 
-        if (!isWhole && !_group[0].Lifecycle.IsLogClosed && !FitsOneRegion())
+        var first = _group[0].Lifecycle;
+        if (!isWhole && !first.IsLogClosed && !FitsOneRegion())
             GiveUp();
-        else if (!_group[0].Lifecycle.IsQuiescing)
+        else if (!first.IsQuiescing || _group.Exists(part => part.Lifecycle.Phase != first.Phase))
             Begin();
-        else if (context.Tick - _group[0].Lifecycle.QuiescingSinceTick > SettleTicksMax)
+        else if (context.Tick - first.QuiescingSinceTick > SettleTicksMax)
             GiveUp();
-        else if (!_group[0].Lifecycle.IsLogClosed && _group.TrueForAll(CanBeSealed))
-            _group.ForEach(SealWhole);
-        else if (_group[0].Lifecycle.IsLogClosed)
+        else if (first.IsLogClosed)
             Finish();
+        else if (_group.TrueForAll(CanBeSealed))
+            _group.ForEach(SealWhole);
     }
 
+    // The log of one may be closed for a migration that the map has called off.
     private void Begin()
     {
         foreach (var region in _group)
-            region.Lifecycle.BeginQuiescing();
+        {
+            region.Lifecycle.Enter(RegionPhase.Open);
+            region.Lifecycle.Enter(RegionPhase.Quiescing);
+        }
     }
 
     private void GiveUp()
     {
         foreach (var region in _group)
         {
-            region.Lifecycle.ReopenLog();
-            region.Lifecycle.PostponeQuiescing(SettleAgainTicks);
+            region.Lifecycle.Enter(RegionPhase.Open);
+            region.Lifecycle.QuiesceAgainTick = context.Tick + SettleAgainTicks;
         }
     }
 
@@ -156,7 +161,7 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
 
     private void SealWhole(OwnedRegion region)
     {
-        Seal(region);
+        Seal(region, RegionPhase.Settling);
 
         // The row of an entity says in which part it lies, as it is at this moment.
         for (var row = 0; row < region.Entities.Count; row++)
@@ -195,10 +200,10 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
         }
     }
 
-    public static void Seal(OwnedRegion region)
+    public static void Seal(OwnedRegion region, RegionPhase phase = RegionPhase.Closed)
     {
         BackupProtocol.LogStates(region, evenWithoutAnswers: true);
         region.Entities.LogAllMotion();
-        region.Lifecycle.CloseLog();
+        region.Lifecycle.Enter(phase);
     }
 }
