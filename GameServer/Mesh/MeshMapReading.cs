@@ -123,8 +123,8 @@ internal static class MeshMapReading
         region = new RegionView(
             id, entry.Epoch, NullIfEmpty(entry.Owner), owner, NullIfEmpty(entry.Backup), backup, entry.BackupSynced, entry.Open, entry.Moving)
         {
-            Dividing = entry.Dividing,
-            Uniting = entry.Uniting,
+            IsSplitting = entry.Dividing,
+            IsMerging = entry.Uniting,
             Cold = entry.Cold,
         };
         return true;

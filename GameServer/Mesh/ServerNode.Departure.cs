@@ -28,7 +28,7 @@ internal partial class ServerNode
     /// </summary>
     private bool IsAboutToBeRelieved => inbox.Map.Servers.Any(server => server.Ready && server.Name != _self.Server) &&
         (simulation.Status.Regions.Count > 0 || inbox.Map.Regions.Any(region =>
-            region.OwnerIncarnation == simulation.Context.Incarnation || region.BackupIncarnation == simulation.Context.Incarnation));
+            region.OwnerIncarnation == simulation.Context.Incarnation || region.ReplicaIncarnation == simulation.Context.Incarnation));
 
     /// <summary>The process was asked to stop.</summary>
     public void Stop(long now) => Stop(now, (long)options.DrainingMax.TotalMicroseconds);

@@ -188,7 +188,7 @@ internal partial class ServerNode
         Drops = (uint)region.Contents.Drops,
         Structures = (uint)region.Contents.Structures,
         GameEntities = (uint)region.Contents.GameEntities,
-        SyncedBackup = region.SyncedBackup == default ? ByteString.Empty : ByteString.CopyFrom(region.SyncedBackup.ToByteArray()),
+        SyncedBackup = region.SyncedReplica == default ? ByteString.Empty : ByteString.CopyFrom(region.SyncedReplica.ToByteArray()),
     };
 
     [LoggerMessage(2142, LogLevel.Error, "Ignored an unreadable region map (revision {Revision}) from the coordinator at {Address}.")]

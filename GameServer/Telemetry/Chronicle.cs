@@ -18,14 +18,14 @@ internal sealed partial class Chronicle(
     /// <summary>Happenings that wait to be told; those beyond are counted in a warning.</summary>
     internal const int QueuedMax = 1_000;
 
-    private readonly BoundedQueue<(Happening What, DateTimeOffset At)> _queue = new(QueuedMax);
+    private readonly BoundedQueue<(SimulationEvent What, DateTimeOffset At)> _queue = new(QueuedMax);
     private readonly AsyncSignal _signal = new();
     private long _lost;
 
     /// <summary>Takes what has just happened. Called by the tick thread.</summary>
-    public void Add(Happening happening)
+    public void Add(SimulationEvent occurred)
     {
-        if (_queue.TryEnqueue((happening, time.GetUtcNow())))
+        if (_queue.TryEnqueue((occurred, time.GetUtcNow())))
             _signal.Set();
         else
             Interlocked.Increment(ref _lost);
@@ -48,9 +48,9 @@ internal sealed partial class Chronicle(
         }
     }
 
-    private void Tell(Happening happening, DateTimeOffset at)
+    private void Tell(SimulationEvent occurred, DateTimeOffset at)
     {
-        switch (happening)
+        switch (occurred)
         {
             case PlayerJoined joined:
                 joins.Tell(joined, at);
@@ -105,7 +105,7 @@ internal sealed partial class Chronicle(
                 break;
 
             default:
-                throw new InvalidOperationException($"No handler is defined for the telemetry event {happening.GetType().Name}.");
+                throw new InvalidOperationException($"No handler is defined for the telemetry event {occurred.GetType().Name}.");
         }
     }
 

@@ -70,9 +70,9 @@ internal sealed class ServerReporter(
             identity.Name, identity.Incarnation, status.Tick,
             Math.Round(ticks.TicksPerSecond(MonotonicClock.NowMicroseconds), 2), ticks.DurationMilliseconds(0.5), ticks.DurationMilliseconds(0.99),
             ticks.Late, ticks.Skipped, status.MapRevision, mesh.IsRegistered, mesh.IsDraining, status.Players, status.Entities,
-            connections.Count, status.Transfers, status.Disconnects, status.GroundRefused,
+            connections.Count, status.Transfers, status.Disconnects, status.LoadsRefused,
             [.. status.Regions.Select(region => new RegionReport(
-                region.Region.ToString(), region.Epoch, region.Acting, region.Players, region.SyncedBackup != default,
+                region.Region.ToString(), region.Epoch, region.Acting, region.Players, region.SyncedReplica != default,
                 region.Closure is { } closure ? new ClosureReport(ServerMetrics.SnakeCase(closure.Reason), closure.Detail) : null))]);
     }
 

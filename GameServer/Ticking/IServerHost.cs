@@ -43,7 +43,7 @@ internal interface IServerHost
 
     void Release(ReleaseRegion request);
 
-    void Record(Happening happening);
+    void Record(SimulationEvent occurred);
 
     /// <summary>The output of a tick is complete.</summary>
     void Flush();

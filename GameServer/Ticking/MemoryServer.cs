@@ -129,7 +129,7 @@ internal abstract class MemoryServer : IServerHost, IStorage
     {
     }
 
-    public virtual void Record(Happening happening)
+    public virtual void Record(SimulationEvent occurred)
     {
     }
 

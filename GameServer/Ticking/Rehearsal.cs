@@ -175,7 +175,7 @@ internal sealed class Rehearsal
 
     private RegionView Assign(RegionId region, ulong epoch, Host owner) => new(
         region, epoch, owner.Name, owner.Incarnation, Other(owner).Name, Other(owner).Incarnation,
-        BackupSynced: true, Open: true, Moving: false);
+        IsReplicaSynced: true, Open: true, Moving: false);
 
     private Host Other(Host server) => server == _servers[0] ? _servers[1] : _servers[0];
 
@@ -191,7 +191,7 @@ internal sealed class Rehearsal
             rehearsal.PublishMap();
         });
 
-        public override void Record(Happening happening) => rehearsal.PlayersPromoted += (happening as RegionTakenOver)?.Players ?? 0;
+        public override void Record(SimulationEvent occurred) => rehearsal.PlayersPromoted += (occurred as RegionTakenOver)?.Players ?? 0;
 
         // All are loaded into one region, so those who stand in another are transferred at once.
         protected override PlayerLoad Read(LoadPlayer request) =>

@@ -119,8 +119,8 @@ internal sealed class ServerLoop(Simulation.Simulation simulation, IServerHost h
             case ReleaseRegion release:
                 host.Release(release);
                 break;
-            case Happening happening:
-                host.Record(happening);
+            case SimulationEvent occurred:
+                host.Record(occurred);
                 break;
             default:
                 throw new InvalidOperationException($"No handler is defined for the simulation request {request.GetType().Name}.");

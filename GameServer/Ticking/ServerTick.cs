@@ -104,23 +104,23 @@ internal sealed class ServerTick(
 
     public void Release(ReleaseRegion request) => releases.TryAdd(request);
 
-    public void Record(Happening happening)
+    public void Record(SimulationEvent occurred)
     {
-        if (happening is TransferFailed)
+        if (occurred is TransferFailed)
             metrics.TransferEnded(arrived: false, milliseconds: 0);
-        if (happening is Expired expired)
+        if (occurred is Expired expired)
             metrics.Expired(expired.Name, expired.Count, expired.IsItem);
-        if (happening is not (HandlerFailed { IsRepeat: true } or TransferFailed or Expired))
-            chronicle.Add(happening);
-        if (happening is HandlerFailed failed)
+        if (occurred is not (HandlerFailed { IsRepeat: true } or TransferFailed or Expired))
+            chronicle.Add(occurred);
+        if (occurred is HandlerFailed failed)
             metrics.HandlerFailed(failed.Handler);
-        if (happening is StructureEvent structure)
+        if (occurred is StructureEvent structure)
             history.Add(structure);
-        if (happening is CheckpointLost)
+        if (occurred is CheckpointLost)
             metrics.CheckpointLost();
-        if (happening is DependencyDropped)
+        if (occurred is DependencyDropped)
             metrics.DependencyDropped();
-        if (happening is not TransferEnded transfer)
+        if (occurred is not TransferEnded transfer)
             return;
 
         transfers.Add(transfer);

@@ -30,145 +30,8 @@ namespace PlanetarySurvival.Simulation;
 /// All that this server decides, one tick after the other. Pure: what happens outside comes in by the methods below, on the tick thread,
 /// and what should happen outside goes to the <see cref="Output"/>.
 /// </summary>
-public sealed class Simulation
+public sealed partial class Simulation
 {
-    /// <summary>For this long after a player has come, ticks begin by looking whether its arrival is durable.</summary>
-    private const uint ArrivalTicks = 9;
-
-    private readonly ClientSessions _sessions;
-    private readonly GhostExchange _ghosts;
-    private readonly EntityLists _entityLists;
-    private readonly EntityCopies _entities;
-    private readonly SceneCollector _scene;
-    private readonly GroundCopies _copies;
-    private readonly GroundFeeds _feeds;
-    private readonly TerrainStage _generation;
-    private readonly SnapshotStage _snapshots;
-    private readonly BackupProtocol _backups;
-    private readonly SaveSchedule _saves;
-    private readonly DatabaseWatch _database;
-    private readonly HandOvers _handOvers;
-    private readonly MigrationTarget _migrationTarget;
-    private readonly RegionLoading _loading;
-    private readonly RegionAssignment _assignment;
-    private readonly IdleSeats _idleSeats;
-    private readonly StatusBoard _board;
-    private readonly ChatStage _chat;
-    private readonly GameStage _game;
-    private readonly ParcelPoll _parcels;
-    private readonly InputStage _inputs;
-    private readonly BodyStage _bodies;
-    private readonly DirectivePoll _directives;
-    private readonly Action[] _stages;
-    private long _physicsBegan;
-    private volatile StopPhase _stopPhase;
-
-    /// <summary>A server that knows nothing of the mesh yet.</summary>
-    public Simulation(
-        string server, Guid incarnation, Planet planet, SimulationOptions options, TerrainOptions terrainOptions, GameDefinition? game = null)
-    {
-        var context = Context = new TickContext(server, incarnation, planet, options) { BuiltGame = game };
-        var regions = Regions = new OwnedRegions(context);
-        var terrain = Terrain = new GroundLedger(new VoxelField(planet, terrainOptions.ChunksMax) { TakesAllDeltas = true });
-        var players = Players = new PlayerRoster(context);
-        var solids = Solids = new SolidStructures();
-        var openGround = new OpenGround(context, regions, terrain, solids);
-        _sessions = new ClientSessions(context, regions, players, isTransferring: static (region, player) => region.Transfers.IsLeaving(player));
-        _idleSeats = new IdleSeats(context, players, _sessions);
-
-        // Visibility, Streaming and Snapshots
-        _ghosts = new GhostExchange(context, regions, players);
-        var vicinity = new Vicinity(players, _ghosts);
-        _entityLists = new EntityLists(context, regions);
-        _entities = new EntityCopies(context, regions, vicinity);
-        var structures = new KnownStructures(context, regions, solids, _entities);
-        _scene = new SceneCollector(context, regions, players, _ghosts, _entities, vicinity);
-        _copies = new GroundCopies(context, regions, terrain);
-        _feeds = new GroundFeeds(context, regions, terrain);
-        Paging = new TerrainPaging(context, regions, terrain, players, _copies, _feeds, _ghosts, terrainOptions);
-        var updates = new GroundStage(context, regions, terrain, players, _copies, _feeds);
-        _generation = new TerrainStage(context, regions, terrain, terrainOptions);
-        _snapshots = new SnapshotStage(context, regions, players, _scene);
-        players.Left += _ghosts.Keep;
-        players.ClientMoved += GroundStage.OnMoved;
-        _sessions.On(MessageKind.GroundHeld, GroundStage.OnHeld);
-        _sessions.NamedGame += _snapshots.BeginComponents;
-
-        // Replication and Ownership
-        _backups = new BackupProtocol(context, regions, terrain);
-        _saves = new SaveSchedule(context, regions, terrain, players);
-        var checkpointRequests = new CheckpointRequests(context, regions, _saves);
-        _database = new DatabaseWatch(context, regions, _saves);
-        var handOver = new RegionHandOver(context, regions, _saves, _database);
-        _handOvers = new HandOvers(context);
-        var migrationSource = new MigrationSource(context, regions, _backups, _handOvers, handOver);
-        _migrationTarget = new MigrationTarget(context, regions, _backups, _sessions, _handOvers);
-        _loading = new RegionLoading(context, regions, terrain, Paging, _database);
-        var promotion = new RegionPromotion(context, players, _loading, _sessions, _handOvers);
-        var isolation = new IsolationStage(context, regions, players, _sessions, promotion);
-        _assignment = new RegionAssignment(context, regions, terrain, players, _backups, _loading, promotion, isolation);
-        var idleRegions = new IdleRegions(context, regions, vicinity);
-        var deadlines = new DeadlineWatch(context);
-
-        // Chat and Building
-        _chat = new ChatStage(context, players, _sessions);
-        var edits = new GroundEdits(regions, terrain, players, updates, _ghosts, structures);
-        var access = new Access(context);
-        var networks = new MachineNetworks(context, regions, structures, access, _entityLists);
-        var links = new BorderLinks(context, structures, networks);
-        var contents = new StructureContents(context, regions, networks, links);
-        var construction = new Construction(context, regions, terrain, players, structures, networks, access);
-
-        // Rules and Gameplay
-        var surroundings = new Surroundings(context, regions, players, _ghosts, _entities, new LagCompensation(context, _scene.Scene));
-        var routes = new MessageRoutes(context, regions, surroundings);
-        var places = new PlaceEffects(context, regions, edits, openGround);
-        Messages = new Messages(context, regions, players, routes, places, new StructureEffects(context, solids, contents, construction));
-        _parcels = new ParcelPoll(context, regions, players);
-        var subscriptions = new Subscriptions(context, regions, players);
-        _game = new GameStage(context, regions, terrain, solids, players, surroundings, Messages, access, contents, structures, subscriptions, _chat.Filters, isolation.HandlersOff);
-        Errands = new Errands(context, regions, players, edits, _game);
-        var uses = new StructureActions(context, solids, contents, access, _game);
-        var trades = new Trades(context, solids, players, _ghosts, Errands, _chat.Filters);
-        var piles = new DropPiles(context, regions, solids);
-        var actions = new ActionStage(context, regions, terrain, solids, edits, Errands, _entities, trades, uses, construction, piles, _game);
-        _inputs = new InputStage(context, terrain, solids, players, actions, _game);
-        _bodies = new BodyStage(context, regions, terrain, solids, players);
-
-        // Transfers, which carry the cargo of the folders above
-        var relay = new TransferRelay(context);
-        var transferLinks = new TransferLinks(context, regions, relay);
-        var teleports = new Teleports(context, players, openGround, new TeleportRules(context, _game, _chat));
-        Transfers = new TransferProtocol(context, regions, players, [Errands, links, Messages], teleports, relay, _saves.Join);
-        Transfers.Source.TargetWasFull += _chat.TellFull;
-
-        _directives = new DirectivePoll(context, regions, players, _sessions, access, _chat.Filters, teleports, networks, contents, _game, Messages, deadlines, subscriptions);
-        _board = new StatusBoard(context, regions, terrain, players, _sessions, _backups, handOver, _handOvers, _migrationTarget, relay, transferLinks, deadlines, _database, _loading);
-        Backlog = new Backlog(context, regions);
-        IFrameReceiver[] receivers =
-        [
-            _sessions, Transfers, transferLinks, teleports, _ghosts, _entityLists, _entities, _copies, _feeds, _backups,
-            checkpointRequests, migrationSource, _migrationTarget, _chat, Errands,
-        ];
-        foreach (var receiver in receivers)
-            receiver.Register(context.Frames);
-
-        _stages =
-        [
-            idleRegions.SelectDue, isolation.Step, _loading.Step, structures.Step, BeginRegions, Paging.Step, access.Step,
-            new Absences(context, players, _game).Step, _idleSeats.Step,
-            new Entrances(context, terrain, solids, players, structures, access, openGround).Step, teleports.Step, ApplyInputs,
-            new BaseStage(context, players, networks, links, _ghosts, vicinity).Step,
-            new StrayStructures(context, regions, networks).Step, piles.Step, MoveBodies, _game.Step, Errands.Step, Transfers.Step,
-            handOver.Step, _saves.Step, checkpointRequests.Step, _database.Step, _directives.Step, _parcels.Step, Backlog.Step,
-
-            // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
-            _backups.Flush, NoteSafeStates, Transfers.Source.SendDurableCloses, _ghosts.Step, _entityLists.Step, _entities.Step,
-            _feeds.Step, _sessions.Step, _chat.Step, SendSnapshots, updates.Step, _generation.Step, _migrationTarget.Step,
-            migrationSource.Step, idleRegions.FindIdle, FollowMap, _board.Step,
-        ];
-    }
-
     /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
     public OutputBuffer Output => Context.Output;
 
@@ -225,11 +88,11 @@ public sealed class Simulation
     {
         Context.AdvanceClock(nowMicroseconds);
         if (_handOvers.ConcernUs)
-            _loading.Step(GroundArrival.BytesBetweenTicks);
+            _loading.Step(TerrainLoad.BytesBetweenTicks);
         foreach (var region in Regions)
             region.BeginTick(nowMicroseconds);
 
-        _backups.FlushAwaited();
+        _replication.FlushAwaited();
     }
 
     /// <summary>Whether a peer's frame should be followed by <see cref="React"/> at once. Any thread may ask.</summary>
@@ -252,14 +115,14 @@ public sealed class Simulation
     {
         Context.Peers[peer] = peerIncarnation;
         Regions.WakeAll();
-        _backups.PeerUp(peer);
+        _replication.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
         _entityLists.PeerUp();
     }
 
     /// <summary>Before a tick: the bytes that a link has not sent yet. Copies to replicas wait for a slow link.</summary>
-    public void PeerBacklog(string peer, int bytes) => _backups.NoteBacklog(peer, bytes);
+    public void PeerBacklog(string peer, int bytes) => _replication.NoteBacklog(peer, bytes);
 
     /// <summary>A link broke.</summary>
     public void PeerDown(string peer, Guid peerIncarnation)
@@ -378,7 +241,7 @@ public sealed class Simulation
 
     internal OwnedRegions Regions { get; }
 
-    internal GroundLedger Terrain { get; }
+    internal TerrainLedger Terrain { get; }
 
     internal PlayerRoster Players { get; }
 
@@ -389,7 +252,7 @@ public sealed class Simulation
 
     internal Messages Messages { get; }
 
-    internal Errands Errands { get; }
+    internal RemoteActions RemoteActions { get; }
 
     /// <summary>What clients were shown in the last tick, and the neighbours' entities; for checks from outside.</summary>
     internal (Scene Scene, EntityCopies Copies) Shown => (_scene.Scene, _entities);
@@ -418,69 +281,4 @@ public sealed class Simulation
     internal string Describe(TickPlace place) =>
         (place.Stage > 0 && _stages[place.Stage - 1].Method is var stage ? $"{stage.DeclaringType!.Name}.{stage.Name}" : "the tick's I/O") +
         (RunningHandler is { } handler ? $", handler {handler}" : "") + (place.Entity != 0 ? $", entity {place.Entity:x16}" : "");
-
-    private void BeginRegions()
-    {
-        foreach (var region in Regions.Due)
-            region.BeginTick(Context.Now);
-        if (Context.Tick - Players.ArrivalTick > ArrivalTicks)
-            return;
-
-        NoteSafeStates();
-        _sessions.GreetArrivals();
-    }
-
-    private void ApplyInputs()
-    {
-        _physicsBegan = Stopwatch?.Invoke() ?? 0;
-        foreach (var region in Regions.Due)
-        {
-            if (region.IsAuthoritative)
-                _inputs.Step(region);
-        }
-    }
-
-    private void MoveBodies()
-    {
-        _bodies.Step();
-        PhysicsMicroseconds = (Stopwatch?.Invoke() ?? 0) - _physicsBegan;
-    }
-
-    private void SendSnapshots() => _snapshots.Step(_sessions.HasClients);
-
-    private void FollowMap()
-    {
-        if (!_handOvers.HasChanged)
-            return;
-
-        _assignment.Apply(_handOvers.Map());
-        Regions.WakeAll();
-        _migrationTarget.FollowMap();
-        _backups.FollowMap();
-        Transfers.Target.ForgetReplacedSources();
-        _ghosts.FollowMap();
-        _entityLists.FollowMap();
-        _entities.FollowMap();
-        _feeds.FollowMap();
-        _copies.FollowMap();
-        _sessions.FollowMap();
-        _board.Publish();
-    }
-
-    private void NoteSafeStates()
-    {
-        foreach (var region in Regions.Due)
-        {
-            var safe = region.Durability.DurableNumber;
-            Invariant.AtMost(safe, region.Log.Number, "only entries that were logged are durable");
-            foreach (var player in region.Players)
-                player.NoteSafe(safe);
-        }
-
-        foreach (var player in Players.All)
-        {
-            if (player.Client is null)
-                _sessions.Arrived(player);
-        }
-    }
 }

@@ -90,10 +90,10 @@ internal sealed partial class GameServerProcess : IServerHost, IStorage
         _releases.TryAdd(request);
     }
 
-    public void Record(Happening happening)
+    public void Record(SimulationEvent occurred)
     {
-        _mesh.Script?.Happenings.Add(happening);
-        switch (happening)
+        _mesh.Script?.Happenings.Add(occurred);
+        switch (occurred)
         {
             case HandlerLogged line:
                 Time.Tell($"{line.Handler} on {line.Entity}: {line.Text}");

@@ -59,7 +59,7 @@ internal sealed partial class GameServerProcess : Process
         _node.Build = Bug is null ? "good" : "bad";
         _simulation.Context.Trail.Moved = Visit;
         _simulation.Context.Trail.Stopwatch = () => _computed;
-        _simulation.Errands.OutcomeUnknown = mesh.Answers.OutcomeUnknown;
+        _simulation.RemoteActions.OutcomeUnknown = mesh.Answers.OutcomeUnknown;
         _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _disk = mesh.DiskOf(name);

@@ -21,7 +21,7 @@ internal sealed class Liveness(WholeMesh mesh)
 
     public void Check()
     {
-        var merging = mesh.Owned.Where(part => part is { View.Uniting: true, Lifecycle.IsQuiescing: true });
+        var merging = mesh.Owned.Where(part => part is { View.IsMerging: true, Lifecycle.IsQuiescing: true });
         foreach (var parts in merging.GroupBy(part => part!.Id.Parent))
         {
             if (parts.Sum(part => part!.Entities.DropCount) > 2 * RegionEntities.CountMax)

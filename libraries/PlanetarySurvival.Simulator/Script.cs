@@ -53,7 +53,7 @@ internal class Script(bool hasDisks, TerrainOptions terrain)
     /// <summary>Bytes that the simulations' steps allocated.</summary>
     public long BytesAllocated { get; set; }
 
-    public List<Happening> Happenings { get; } = [];
+    public List<SimulationEvent> Happenings { get; } = [];
 
     /// <summary>Whether a frame from one server to another gets there.</summary>
     public Func<GameServerProcess, string, byte[], bool> Carries { get; set; } = (_, _, _) => true;

@@ -88,7 +88,7 @@ internal sealed partial class Storm
         void Lose()
         {
             var exposed = _mesh.Owned.FirstOrDefault(region => region is { IsAuthoritative: true, Players.Count: > 0 } &&
-                (!region.View.BackupSynced || region.ReplicaChange is not null));
+                (!region.View.IsReplicaSynced || region.ReplicaChange is not null));
             if (isAimed && exposed is null && _end - _time.Now > 100 * Millisecond)
             {
                 _time.After(5 * Millisecond, Lose);

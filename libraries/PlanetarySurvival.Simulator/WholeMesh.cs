@@ -178,7 +178,7 @@ internal sealed partial class WholeMesh
     {
         if (read.Revision != state.Revision || !read.Servers.Select(server => (server.Name, server.Incarnation, server.Alive)).SequenceEqual(
             state.Servers.Values.Select(server => (server.Name, server.Incarnation.Value, server.IsLive))) ||
-            !read.Regions.Select(region => (region.Region, region.Epoch, region.OwnerIncarnation, region.BackupIncarnation)).SequenceEqual(
+            !read.Regions.Select(region => (region.Region, region.Epoch, region.OwnerIncarnation, region.ReplicaIncarnation)).SequenceEqual(
                 state.Regions.Values.Select(region => (region.Id, region.Epoch, region.Owner.Incarnation.Value, region.Backup?.Incarnation.Value ?? default))))
             Observer.Fail($"the map of revision {state.Revision} is read as another one with what was known of revision {known.Revision}");
         if (_without is not (Rule.ReadWhenOpen or Rule.ColdLoad or Rule.HandOverIsAwaited))
@@ -188,8 +188,8 @@ internal sealed partial class WholeMesh
         {
             Rule.ColdLoad => region with { Cold = false },
             Rule.ReadWhenOpen => region with { Open = true },
-            _ when region.Moving && region.BackupIncarnation == reader =>
-                new HandOver(region.Region, region.Epoch, 0, reader, true, region.Backup!).Next(region),
+            _ when region.Moving && region.ReplicaIncarnation == reader =>
+                new HandOver(region.Region, region.Epoch, 0, reader, true, region.Replica!).Next(region),
             _ => region,
         });
         return new MeshView(read.Revision, read.Servers, regions) { Mark = read.Mark };

@@ -21,7 +21,9 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>Builds structures. A structure belongs to the region that contains its centre, so its builder has to be in that region.</summary>
-internal sealed class Construction(TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players, KnownStructures structures, MachineNetworks networks, Access access)
+internal sealed class Construction(
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, KnownStructures structures,
+    MachineNetworks networks, Access access)
 {
     /// <summary>Builds, or says why not: then nothing has changed.</summary>
     /// <param name="player">The builder, who reaches the place.</param>

@@ -22,7 +22,9 @@ namespace PlanetarySurvival.Simulation.Building;
 /// Checks the place of each login. A new player gets open ground. One who returns inside a closed room, which may have been built since,
 /// stays there only with access to it, and is otherwise put on its roof.
 /// </summary>
-internal sealed class Entrances(TickContext context, GroundLedger terrain, SolidStructures solids, PlayerRoster players, KnownStructures structures, Access access, OpenGround ground)
+internal sealed class Entrances(
+    TickContext context, TerrainLedger terrain, SolidStructures solids, PlayerRoster players, KnownStructures structures, Access access,
+    OpenGround ground)
 {
     /// <summary>A friend list that has not come by then grants nothing.</summary>
     private const uint WaitTicksMax = 2 * ProtocolLimits.TickRate;

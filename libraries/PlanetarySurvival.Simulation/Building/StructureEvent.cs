@@ -31,7 +31,7 @@ namespace PlanetarySurvival.Simulation.Building;
 /// <param name="At">The server's time of day.</param>
 public sealed record StructureEvent(
     StructureEventKind Kind, PlayerId Player, ulong PlayerEpoch, uint Input, PlayerId Owner, ulong Structure, Item Type, WorldPosition Place, Stock Items,
-    DateTimeOffset At) : Happening
+    DateTimeOffset At) : SimulationEvent
 {
     /// <summary>The name of the structure's type.</summary>
     public string? TypeName { get; init; }
@@ -46,7 +46,7 @@ public enum StructureEventKind : byte
     /// <summary>The player took items out of it.</summary>
     Fetched = 2,
 
-    /// <summary>Its owner dismantled it.</summary>
+    /// <summary>The structure's owner dismantled it.</summary>
     Dismantled = 3,
 
     /// <summary>The player dealt the last damage point.</summary>

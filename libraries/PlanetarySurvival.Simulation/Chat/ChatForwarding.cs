@@ -27,14 +27,14 @@ internal sealed class ChatForwarding(TickContext context)
         _sentTo.Clear();
         var own = context.Map.Region(region);
         SendTo(own?.Owner, line);
-        SendTo(own?.Backup, line);
+        SendTo(own?.Replica, line);
         foreach (var view in context.Map.Touching(region))
         {
             if (view.Region.DistanceMetres(line.Place) > RangeMetres)
                 continue;
 
             SendTo(view.Owner, line);
-            SendTo(view.Backup, line);
+            SendTo(view.Replica, line);
         }
     }
 

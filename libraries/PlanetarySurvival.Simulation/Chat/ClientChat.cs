@@ -19,7 +19,7 @@ internal sealed class ClientChat
 {
     public StreamCredit Credit { get; } = new(share: 0.125f, burstSeconds: 2);
 
-    /// <summary>From when it may be told again that a server is full.</summary>
+    /// <summary>From when the client may be told again that a server is full.</summary>
     public uint FullNoticeTick { get; set; }
 
     /// <summary>Whether the client has sent a <see cref="ChatResume"/>.</summary>

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Simulation.Core;
 /// <param name="Offset">In <see cref="OutputBuffer.Bytes"/>.</param>
 /// <param name="Length">In bytes.</param>
 /// <param name="Deadline">
-/// Clock microseconds after which it must not leave any more, since the permission that it was made under has run out (invariant I1).
+/// The time on the lease clock from which the message must not be sent, because its lease has expired (invariant I1).
 /// </param>
 public readonly record struct OutputEntry(string? Peer, int Connection, Delivery Delivery, int Offset, int Length, long Deadline)
 {

@@ -7,4 +7,4 @@ namespace PlanetarySurvival.Simulation.Core;
 public abstract record SimulationRequest;
 
 /// <summary>Something that ended here: told for the log, the metrics and the traces, and nothing has to be done about it.</summary>
-public abstract record Happening : SimulationRequest;
+public abstract record SimulationEvent : SimulationRequest;

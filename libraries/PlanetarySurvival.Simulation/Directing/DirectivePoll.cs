@@ -22,8 +22,9 @@ namespace PlanetarySurvival.Simulation.Directing;
 
 /// <summary>Polls the database for <see cref="Directives"/>, and hands each kind to the stage that acts on it.</summary>
 internal sealed class DirectivePoll(
-    TickContext context, OwnedRegions regions, PlayerRoster players, ClientSessions sessions, Access access, ChatFilters filters, Teleports teleports, MachineNetworks networks,
-    StructureContents structures, GameStage game, Messages messages, DeadlineWatch deadlines, Subscriptions subscriptions)
+    TickContext context, OwnedRegions regions, PlayerRoster players, ClientSessions sessions, Access access, ChatFilters filters,
+    Teleports teleports, MachineNetworks networks, StructureContents structures, GameStage game, Messages messages, DeadlineWatch deadlines,
+    Subscriptions subscriptions)
 {
     private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
 

@@ -13,7 +13,7 @@ using PlanetarySurvival.World.Space;
 namespace PlanetarySurvival.Simulation.Entities;
 
 /// <summary>The state of anything in a region that is not a player: an item drop, a structure, or an entity of the game.</summary>
-/// <param name="Body">Its position and motion.</param>
+/// <param name="Body">The entity's position and motion.</param>
 /// <param name="Item">The item that an item drop holds, or a structure's type.</param>
 /// <param name="Units">An item drop's quantity. For a structure, 1 plus its damage points; otherwise 1.</param>
 /// <param name="Structure">A structure's owner and contents; otherwise null.</param>
@@ -61,7 +61,7 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     /// <summary>Whether the game has turned off a structure's collisions.</summary>
     public bool IsPassable { get; init; }
 
-    /// <summary>Its <see cref="ComponentBlock"/>; without a body, see <see cref="BodilessFormat"/>.</summary>
+    /// <summary>The entity's <see cref="ComponentBlock"/>; without a body, see <see cref="BodilessFormat"/>.</summary>
     public EntityComponents Components { get; init; }
 
     public bool IsDrop => Kind == RecordKind.Drop;
@@ -78,7 +78,7 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         : IsOfGame && ExpiresAt is not Expiry.Never and var seconds ? new(ExpiresAt: 1000L * seconds)
         : default;
 
-    /// <summary>Whether it is neither a rigid body nor a structure.</summary>
+    /// <summary>Whether the entity is neither a rigid body nor a structure.</summary>
     public bool IsOutsidePhysics => Kind is not (RecordKind.Drop or RecordKind.Structure or RecordKind.Rigid);
 
     /// <summary>Who built or dropped it.</summary>
@@ -87,14 +87,14 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     /// <summary>A structure's damage points.</summary>
     public uint Blows => Structure is null ? 0 : Units - 1;
 
-    /// <summary>Its centre. A walker's body has the position of its feet.</summary>
+    /// <summary>The entity's centre. A walker's body has the position of its feet.</summary>
     public WorldPosition Centre => Kind == RecordKind.Walker ? Vertical.Above(Body.Place, Body.Shape.HalfY) : Body.Place;
 
     /// <summary>A new item drop. It is a cube, since a ball would roll to the lowest valley, and its size and weight follow from what it holds.</summary>
-    /// <param name="id">Its id.</param>
-    /// <param name="item">What it holds.</param>
+    /// <param name="id">The entity's id.</param>
+    /// <param name="item">What the entity holds.</param>
     /// <param name="units">How much.</param>
-    /// <param name="place">Its centre.</param>
+    /// <param name="place">The entity's centre.</param>
     /// <param name="content">The world's content; null for the standard one.</param>
     public static EntityRecord AtRest(BodyId id, ItemId item, uint units, WorldPosition place, GameContent? content = null)
     {
@@ -159,11 +159,11 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     public StructureKind? KindIn(GameContent content) => Structure is not null && content.FindStructure(Item.Number) is { } kind &&
         (kind.Machine?.Work != MachineWork.Make || content.FindRecipe(Structure.State.Recipe) is not null) ? kind : null;
 
-    /// <summary>Its type in a game; null if the game gives it no components, or does not know it.</summary>
+    /// <summary>The entity's type in a game; null if the game gives it no components, or does not know it.</summary>
     public EntityType? TypeIn(GameDefinition game) =>
         Kind == RecordKind.Structure ? game.StructureOf(Item.Number) : IsOfGame ? game.TypeOf(Type) : null;
 
-    /// <summary>Its position and rotation as snapshots send them.</summary>
+    /// <summary>The entity's position and rotation as snapshots send them.</summary>
     public EntityFrame Frame() => FrameOf(Centre, Body.Rotation);
 
     public static EntityFrame FrameOf(WorldPosition centre, Vector4 rotation) =>

@@ -136,10 +136,10 @@ internal sealed class GameEntity(EntityRecord record)
 {
     public EntityRecord Record = record;
 
-    /// <summary>Its type, once a tick has looked it up.</summary>
+    /// <summary>The entity's type, once a tick has looked it up.</summary>
     public EntityType? Type { get; set; }
 
-    /// <summary>Whether it may be in another region already, and must not change.</summary>
+    /// <summary>Whether the entity may be in another region already, and must not change.</summary>
     public bool IsFrozen { get; set; }
 
     /// <summary>Whether the log lacks a walker's position or gait.</summary>

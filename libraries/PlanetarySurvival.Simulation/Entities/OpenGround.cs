@@ -9,7 +9,7 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Entities;
 
 /// <summary>Finds where to put a player down. Anybody can learn where a player spawns, and dig or build a trap there.</summary>
-internal sealed class OpenGround(TickContext context, OwnedRegions regions, GroundLedger terrain, SolidStructures solids)
+internal sealed class OpenGround(TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids)
 {
     private const int SkyMetres = 48;
 

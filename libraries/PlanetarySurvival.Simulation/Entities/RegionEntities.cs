@@ -24,7 +24,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
     /// <summary>
     /// The most bodies that a region can load, and the most <see cref="Game"/> entities. It exceeds the limits because a cold start merges the parts of a
-    /// divided region.
+    /// split region.
     /// </summary>
     public const int RestoredMax = 3 * CountMax;
 
@@ -409,7 +409,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         }
     }
 
-    /// <summary>The ground changed there: what lies near wakes.</summary>
+    /// <summary>The terrain has changed at a place, so the bodies near it wake.</summary>
     public void WakeNear(WorldPosition place, double radiusMetres) => _world?.WakeNear(place, radiusMetres);
 
     /// <summary>Adds the chunk of each body that is awake.</summary>

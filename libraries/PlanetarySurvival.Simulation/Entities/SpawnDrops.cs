@@ -16,7 +16,7 @@ internal static class SpawnDrops
     /// <summary>In all regions around the pole together.</summary>
     public const int Count = 32;
 
-    /// <summary>Those that lie in a region.</summary>
+    /// <summary>The item drops that lie in a region.</summary>
     public static IEnumerable<EntityRecord> In(RegionId region, Planet planet)
     {
         for (var i = 1u; i <= Count; i++)

@@ -29,7 +29,8 @@ namespace PlanetarySurvival.Simulation.Gameplay;
 /// into the region's log together, so that no crash comes between them.
 /// </summary>
 internal sealed class ActionStage(
-    TickContext context, OwnedRegions regions, GroundLedger terrain, SolidStructures solids, GroundEdits edits, Errands errands, EntityCopies entities, Trades trades, StructureActions structures, Construction construction,
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, TerrainTools edits,
+    RemoteActions remoteActions, EntityCopies entities, Trades trades, StructureActions structures, Construction construction,
     DropPiles piles, GameStage game)
 {
     /// <summary>An inventory that holds more of a material takes no more: a dig gives at most 10,000 units.</summary>
@@ -44,7 +45,7 @@ internal sealed class ActionStage(
         var carried = player.Items;
         _allowed = null;
         var (refusal, body) = Try(player, action);
-        var isOpen = errands.IsOpen(player);
+        var isOpen = remoteActions.IsOpen(player);
         game.Flush();
         if (refusal == ActionRefusal.None && !isOpen && _allowed is { } done)
         {
@@ -133,7 +134,7 @@ internal sealed class ActionStage(
 
     private ActionRefusal Edit(Player player, in PlayerAction action, WorldPosition place)
     {
-        if (action.Item.Number >= Inventory.MaterialCount || !GroundEdits.TryBall(place, action.Size, out var ball))
+        if (action.Item.Number >= Inventory.MaterialCount || !TerrainTools.TryBall(place, action.Size, out var ball))
             return ActionRefusal.Impossible;
         if (Permits(player, action, place) is not ActionRefusal.None and var refusal)
             return refusal;
@@ -282,13 +283,13 @@ internal sealed class ActionStage(
     }
 
     /// <summary>
-    /// Only the region that a player belongs to can change together with its inventory. So whoever works beyond a face goes over, if it stands near enough to
-    /// belong there; from further away the owner there does it.
+    /// Only a player's own region can change together with its inventory. A player who acts beyond a boundary is therefore transferred if
+    /// it stands near enough. Otherwise the other region carries out a remote action.
     /// </summary>
     private ActionRefusal Elsewhere(Player player, in PlayerAction action, WorldPosition place, RegionId region)
     {
         if (region.IsNone || region.DistanceMetres(player.Place) >= SimulationOptions.TransferHysteresisMetres)
-            return IsFull(player.Inventory) ? ActionRefusal.Full : errands.Begin(player, action, place, region);
+            return IsFull(player.Inventory) ? ActionRefusal.Full : remoteActions.Begin(player, action, place, region);
 
         player.Crossing.DrawnTo = region;
         return ActionRefusal.Elsewhere;
@@ -336,7 +337,9 @@ internal sealed class ActionStage(
         return amounts;
     }
 
-    /// <summary>Whether an inventory counts no further. Nobody can bear so much, but what was filled in comes back in any case.</summary>
+    /// <summary>
+    /// Whether a count in an inventory could overflow. No player may carry that much, but the rest of a fill always comes back.
+    /// </summary>
     public static bool IsFull(in Inventory inventory)
     {
         for (var i = 0; i < Inventory.MaterialCount; i++)

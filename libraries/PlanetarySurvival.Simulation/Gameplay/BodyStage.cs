@@ -20,9 +20,10 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Gameplay;
 
 /// <summary>Moves the bodies of each region that acts. Players push them, those of other regions of this server too.</summary>
-internal sealed class BodyStage(TickContext context, OwnedRegions regions, GroundLedger terrain, SolidStructures solids, PlayerRoster players)
+internal sealed class BodyStage(
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, PlayerRoster players)
 {
-    /// <summary>Motion goes into the log 15 times a second: with the way to the backup, a crash sets it back by less than 100 ms.</summary>
+    /// <summary>Motion goes into the log 15 times a second: with the way to the replica, a crash sets it back by less than 100 ms.</summary>
     private const uint TicksPerState = 6;
 
     private readonly KinematicCapsule[] _players = new KinematicCapsule[BodyWorld.PlayersMax];

@@ -26,7 +26,8 @@ namespace PlanetarySurvival.Simulation.Gameplay;
 /// Does what clients asked for: one input is one step of the player, in order, exactly once. How many a tick takes is the queue's answer
 /// (<see cref="InputQueue"/>); that no client makes more of them than time passes, the budget's (<see cref="TimeBudget"/>).
 /// </summary>
-internal sealed class InputStage(TickContext context, GroundLedger terrain, SolidStructures solids, PlayerRoster players, ActionStage actions, GameStage game)
+internal sealed class InputStage(
+    TickContext context, TerrainLedger terrain, SolidStructures solids, PlayerRoster players, ActionStage actions, GameStage game)
 {
     /// <summary>How far a player gets beyond its region while no neighbour takes it over: the wall, in metres beyond the hysteresis.</summary>
     private const float WallMetres = 4;

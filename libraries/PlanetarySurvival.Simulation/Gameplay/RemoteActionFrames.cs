@@ -26,8 +26,8 @@ internal readonly record struct RemoteActionRequest(
 
     public static RemoteActionRequest Read(ref WireReader reader) =>
         new(
-            reader.Region(), reader.UInt64(), reader.Region(), reader.Player(), reader.UInt64(), reader.UInt32(), PlayerAction.Read(ref reader),
-            reader.Place());
+            reader.Region(), reader.UInt64(), reader.Region(), reader.Player(), reader.UInt64(), reader.UInt32(),
+            PlayerAction.Read(ref reader), reader.Place());
 
     public void Write(ref WireWriter writer)
     {

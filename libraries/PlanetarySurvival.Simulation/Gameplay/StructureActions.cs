@@ -25,7 +25,8 @@ namespace PlanetarySurvival.Simulation.Gameplay;
 /// What players do with the structures of their own region. What the inventory loses the structure gains, and both go into the region's log together. Who built
 /// one may do everything with it; its friends do all but take it apart; others look into it and put things in, or strike it until it falls apart.
 /// </summary>
-internal sealed class StructureActions(TickContext context, SolidStructures solids, StructureContents contents, Access access, GameStage game)
+internal sealed class StructureActions(
+    TickContext context, SolidStructures solids, StructureContents contents, Access access, GameStage game)
 {
     private const long TicksOfLook = Base.TicksPerSecond;
 
@@ -137,7 +138,9 @@ internal sealed class StructureActions(TickContext context, SolidStructures soli
         return ActionRefusal.None;
     }
 
-    /// <summary>It falls apart into what it was made of and what is in it. What exceeds the player's share of item drops goes into its inventory.</summary>
+    /// <summary>
+    /// A structure falls apart into its materials and contents. What exceeds the player's share of item drops goes into the inventory.
+    /// </summary>
     private ActionRefusal Destroy(Player player, BodyId id, RunningBase its)
     {
         // The bag of a player who destroys one storage after another would otherwise grow without bound.

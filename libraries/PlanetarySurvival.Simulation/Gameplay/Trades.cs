@@ -19,10 +19,12 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Gameplay;
 
 /// <summary>
-/// What players give each other. Both belong to one region when it happens, and their new states go into its log in the same tick, so that no crash comes
-/// between them. Of two players with a face between them, one goes over first.
+/// Trades between players. Both are in one region when a trade happens, and their new states share a log frame, so no crash comes between
+/// them. If a boundary separates them, one is transferred first.
 /// </summary>
-internal sealed class Trades(TickContext context, SolidStructures solids, PlayerRoster players, GhostExchange ghosts, Errands errands, ChatFilters filters)
+internal sealed class Trades(
+    TickContext context, SolidStructures solids, PlayerRoster players, GhostExchange ghosts, RemoteActions remoteActions,
+    ChatFilters filters)
 {
     /// <summary>
     /// From feet to feet. Of two who are so near, each in its own region, one is at most 1.8 m (this by the root of 2) from the other's region, also where
@@ -83,7 +85,7 @@ internal sealed class Trades(TickContext context, SolidStructures solids, Player
     {
         var (ours, theirs) = ((region.DistanceMetres(player.Place), player.Id.Value), (player.Region.Id.DistanceMetres(place), action.Target));
         if (theirs.CompareTo(ours) < 0)
-            return errands.Begin(player, action, place, region);
+            return remoteActions.Begin(player, action, place, region);
 
         player.Crossing.DrawnTo = region;
         return ActionRefusal.Elsewhere;

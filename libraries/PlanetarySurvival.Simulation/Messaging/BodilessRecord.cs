@@ -10,7 +10,7 @@ internal abstract class BodilessRecord(BodyId id, WorldPosition place)
 {
     public BodyId Id { get; } = id;
 
-    /// <summary>It decides which part of a region has the record after a split.</summary>
+    /// <summary>The place decides which part of a region has the record after a split.</summary>
     public WorldPosition Place { get; } = place;
 
     /// <summary>The message that it is or holds, if any.</summary>

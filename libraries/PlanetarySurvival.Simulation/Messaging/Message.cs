@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>A message of the game, or an order that a handler has given.</summary>
 /// <param name="Id">Unique among all entities and messages.</param>
-/// <param name="Purpose">What it is for.</param>
+/// <param name="Purpose">What the message is for.</param>
 /// <param name="Number">The game's message. For an order it is the reply's; 0 for none.</param>
 /// <param name="To">The recipient, and the place around which it is looked for.</param>
 /// <param name="From">The sender.</param>
@@ -19,7 +19,7 @@ internal readonly record struct Message(
     public const long NearMilliseconds = 10_000;
     public const long PostedMilliseconds = 30 * 24 * 3_600_000L;
 
-    /// <summary>Where it is now. That decides which part of a region has it after a split.</summary>
+    /// <summary>Where the message is now. That decides which part of a region has it after a split.</summary>
     public WorldPosition Place { get; init; } = From.Place;
 
     public MessagePhase Phase { get; private init; } = Purpose == MessagePurpose.Near ? MessagePhase.Searching : MessagePhase.Travelling;
@@ -38,7 +38,7 @@ internal readonly record struct Message(
 
     public bool IsReturning => Phase == MessagePhase.Returning;
 
-    /// <summary>Whether it heads for its <see cref="Destination"/>.</summary>
+    /// <summary>Whether the message heads for its <see cref="Destination"/>.</summary>
     public bool IsUnderWay => Phase is MessagePhase.Travelling or MessagePhase.Returning;
 
     public bool IsForTerrain => Purpose is MessagePurpose.Dig or MessagePurpose.Fill;
@@ -52,10 +52,10 @@ internal readonly record struct Message(
     public int GameOffset => Math.Min(
         Payload.Length, IsForTerrain ? PlaceOrder.Bytes : IsForStructure ? StructureOrder.Bytes : Purpose == MessagePurpose.Reply ? 1 : 0);
 
-    /// <summary>Where it ends if it is undelivered.</summary>
+    /// <summary>Where the message ends if it is undelivered.</summary>
     public WorldPosition Home => Purpose == MessagePurpose.Returned ? To.Place : From.Place;
 
-    /// <summary>Where it is going.</summary>
+    /// <summary>Where the message is going.</summary>
     public WorldPosition Destination => IsReturning ? Home : To.Place;
 
     /// <summary>The running time at which it entered its present leg: to the recipient, or back.</summary>
@@ -96,13 +96,13 @@ internal enum MessagePhase : byte
     /// <summary>On its way to the region of its address.</summary>
     Travelling = 0,
 
-    /// <summary>It is at its address, and looks for its recipient.</summary>
+    /// <summary>The message is at its address, and looks for its recipient.</summary>
     Searching = 1,
 
-    /// <summary>Its recipient is here, but the handler fails, is switched off or lacks something.</summary>
+    /// <summary>The message's recipient is here, but the handler fails, is switched off or lacks something.</summary>
     Waiting = 2,
 
-    /// <summary>It is undelivered, and ends at its <see cref="Message.Home"/>. No other phase follows.</summary>
+    /// <summary>The message is undelivered, and ends at its <see cref="Message.Home"/>. No other phase follows.</summary>
     Returning = 3,
 }
 

@@ -25,7 +25,7 @@ internal abstract class ParcelRecord(BodyId id, WorldPosition place) : BodilessR
 /// A message or timer that waits in the database, where it takes no region's room. Its own region can no longer deliver it.
 /// </summary>
 /// <param name="inner">A <see cref="PendingMessage"/> or a <see cref="GameTimer"/>.</param>
-/// <param name="cause">What it waits for.</param>
+/// <param name="cause">What the parcel waits for.</param>
 /// <param name="dueAt">The running time, in milliseconds, from which the region at <see cref="Home"/> collects it.</param>
 internal sealed class Parcel(BodilessRecord inner, ParcelCause cause, long dueAt) : ParcelRecord(inner.Id, inner.Place)
 {
@@ -42,7 +42,7 @@ internal sealed class Parcel(BodilessRecord inner, ParcelCause cause, long dueAt
     /// <summary>Whose region may collect it before it is due; none for nobody's.</summary>
     public EntityId Recipient => Cause == ParcelCause.Absence ? Message.To.Id : default;
 
-    /// <summary>Where it is collected when it is due. A game may have made up an address that no region can have.</summary>
+    /// <summary>Where the parcel is collected when it is due. A game may have made up an address that no region can have.</summary>
     public WorldPosition Home => Cause == ParcelCause.Absence ? Message.Home
         : Message.IsUnderWay && !RegionId.At(Message.Destination).IsNone ? Message.Destination
         : Place;
@@ -54,10 +54,10 @@ internal sealed class Parcel(BodilessRecord inner, ParcelCause cause, long dueAt
 /// <summary>The values are stored.</summary>
 internal enum ParcelCause : byte
 {
-    /// <summary>Its recipient is a player who is offline or far away, or an entity in a player's hand. It is due when it expires.</summary>
+    /// <summary>The parcel's recipient is a player who is offline or far away, or an entity in a player's hand. It is due when it expires.</summary>
     Absence = 1,
 
-    /// <summary>Its last attempt was in vain, and its region is crowded. It is due when the next attempt is.</summary>
+    /// <summary>The parcel's last attempt was in vain, and its region is crowded. It is due when the next attempt is.</summary>
     Pause = 2,
 }
 

@@ -70,7 +70,7 @@ internal sealed class PendingMessage(in Message message) : BodilessRecord(messag
 
     public override Message? Content => Message;
 
-    /// <summary>Whether it may be in another region already, and must not change.</summary>
+    /// <summary>Whether the message may be in another region already, and must not change.</summary>
     public bool IsFrozen { get; set; }
 
     /// <summary>The earliest tick of its next attempt.</summary>

@@ -80,7 +80,7 @@ internal sealed class GameTimer(in Message message, long dueAt) : BodilessRecord
 
     public long DueAt { get; } = dueAt;
 
-    /// <summary>Whether it was set while its recipient was leaving the region, too late to go along.</summary>
+    /// <summary>Whether the timer was set while its recipient was leaving the region, too late to go along.</summary>
     public bool IsDetached { get; init; }
 
     /// <summary>The entity that it goes with, as long as both are in one region.</summary>

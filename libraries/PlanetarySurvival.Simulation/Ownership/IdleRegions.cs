@@ -67,7 +67,7 @@ internal sealed class IdleRegions(TickContext context, OwnedRegions regions, Vic
     private static bool IsSettled(OwnedRegion region) => region is
     {
         IsAuthoritative: true,
-        View: { Moving: false, Dividing: false, Uniting: false, IsProvisional: false },
+        View: { Moving: false, IsSplitting: false, IsMerging: false, IsProvisional: false },
         Lifecycle.ProbationTicks: 0,
         ReplicaChange: null,
         Durability: { PendingSave: null, SaveInFlight: null, AreJournalsUnsaved: false, IsDatabaseSlow: false },

@@ -16,7 +16,8 @@ namespace PlanetarySurvival.Simulation.Ownership;
 /// Keeps the tick away from state that has ended other servers (rule F3). An isolated region is neither loaded nor run, and an isolated
 /// player is saved and logged out. A suspect runs again, but only when this server could fail without stopping its other regions.
 /// </summary>
-internal sealed class IsolationStage(TickContext context, OwnedRegions regions, PlayerRoster players, ClientSessions sessions, RegionPromotion promotion)
+internal sealed class IsolationStage(
+    TickContext context, OwnedRegions regions, PlayerRoster players, ClientSessions sessions, RegionPromotion promotion)
 {
     private readonly PromotionTurns _turns = new(context, players);
 

@@ -15,7 +15,8 @@ namespace PlanetarySurvival.Simulation.Ownership;
 
 /// <summary>Applies the region map: drops the regions that it takes from this process, and opens new ones from a replica, journals or the database.</summary>
 internal sealed class RegionAssignment(
-    TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players, BackupProtocol replication, RegionLoading loading, RegionPromotion promotion, IsolationStage isolation)
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, ReplicaProtocol replication,
+    RegionLoading loading, RegionPromotion promotion, IsolationStage isolation)
 {
     public void Apply(MeshView map)
     {
@@ -110,6 +111,6 @@ internal sealed class RegionAssignment(
     /// </summary>
     private bool IsStateNeeded(OwnedRegion region, RegionView next) =>
         region.Lifecycle.IsLogClosed
-            ? IsOurs(next) || ((next.BackupSynced || next.IsProvisional) && next.BackupIncarnation == context.Incarnation)
+            ? IsOurs(next) || ((next.IsReplicaSynced || next.IsProvisional) && next.ReplicaIncarnation == context.Incarnation)
             : IsOurs(next) && next.Epoch == region.Epoch + 1;
 }

@@ -75,7 +75,7 @@ internal sealed class Route
     /// <summary>Where and when its progress was last measured.</summary>
     public (DoubleVector Feet, uint Tick) Progress { get; set; }
 
-    /// <summary>Where it was last blocked, and how often it has been there.</summary>
+    /// <summary>Where the walker was last blocked, and how often it has been there.</summary>
     public (DoubleVector Feet, int Count) Blocks { get; set; }
 
     public static uint RetryTicksAfter(int nodes) => RetryTicks + (uint)nodes / NodesPerRetryTick;
@@ -203,10 +203,10 @@ internal enum RouteMode
     /// <summary>The walker heads for the goal.</summary>
     Straight,
 
-    /// <summary>It heads for the next waypoint.</summary>
+    /// <summary>The walker heads for the next waypoint.</summary>
     Path,
 
-    /// <summary>It stands until a search succeeds.</summary>
+    /// <summary>The walker stands until a search succeeds.</summary>
     Waiting,
 
     Arrived,

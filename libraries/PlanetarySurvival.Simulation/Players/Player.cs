@@ -27,7 +27,7 @@ internal sealed partial class Player(PlayerId id, string name, ulong session, ul
     /// <summary>The region that simulates it.</summary>
     public OwnedRegion Region { get; } = region;
 
-    /// <summary>When it came into the region.</summary>
+    /// <summary>When the player came into the region.</summary>
     public uint SinceTick { get; set; }
 
     public PlayerBody Body;
@@ -52,7 +52,7 @@ internal sealed partial class Player(PlayerId id, string name, ulong session, ul
 
     public ushort Yaw { get; set; }
 
-    /// <summary>How it holds itself.</summary>
+    /// <summary>How the player holds itself.</summary>
     public Stance Stance { get; init; } = new(QuantisedPose.Standing);
 
     /// <summary>Head, hands and fingers, relative to the body; always such as a person could hold them.</summary>
@@ -69,7 +69,7 @@ internal sealed partial class Player(PlayerId id, string name, ulong session, ul
     /// <summary>Sequence of the last input that survives the loss of any one process.</summary>
     public uint SafeInput { get; private set; }
 
-    /// <summary>The region's log number at which it became this server's; nothing of it leaves before that is safe (rule T4).</summary>
+    /// <summary>The region's log number at which it became this server's; nothing of it leaves before that is durable (rule T4).</summary>
     public ulong ArrivalNumber { get; set; }
 
     /// <summary>Whether something changed since the last state in the log.</summary>
@@ -85,7 +85,7 @@ internal sealed partial class Player(PlayerId id, string name, ulong session, ul
 
     public byte TeleportCount { get; set; }
 
-    /// <summary>Its place in the world.</summary>
+    /// <summary>The player's place in the world.</summary>
     public WorldPosition Place => WorldPosition.From(Region.Origin, Body.Position);
 
     /// <summary>
@@ -139,13 +139,13 @@ internal sealed partial class Player(PlayerId id, string name, ulong session, ul
         return number;
     }
 
-    /// <summary>The log's number of its last exchange with the world: it does not leave the region before that is safe (rule T1).</summary>
+    /// <summary>The log's number of its last exchange with the world: it does not leave the region before that is durable (rule T1).</summary>
     public ulong ExchangedNumber { get; private set; }
 
     /// <summary>Logs the state after items went from the world to the player or back.</summary>
     public void LogExchange() => ExchangedNumber = LogState();
 
-    /// <summary>Everything in the log up to a number is safe.</summary>
+    /// <summary>Everything in the log up to a number is durable.</summary>
     public void NoteSafe(ulong number)
     {
         if (!IsVisible && number >= ArrivalNumber)

@@ -6,18 +6,18 @@ using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Players;
 
-/// <summary>All of a player that goes from server to server: in a transfer's commit and in the log to the backup.</summary>
+/// <summary>All of a player that goes from server to server: in a transfer's commit and in the log to the replica.</summary>
 /// <param name="Id">Who.</param>
 /// <param name="Session">The newest login.</param>
 /// <param name="Epoch">Of the authority over the player.</param>
 /// <param name="Region">Whose origin the body is relative to.</param>
-/// <param name="Body">Where it stands and how it moves.</param>
+/// <param name="Body">Where the player stands and how it moves.</param>
 /// <param name="Yaw">1/65536 turn.</param>
 /// <param name="Pose">Head, hands and fingers.</param>
-/// <param name="Inventory">What it carries.</param>
-/// <param name="Progress">What it has learned.</param>
+/// <param name="Inventory">What the player carries.</param>
+/// <param name="Progress">What the player has learned.</param>
 /// <param name="AppliedInput">Sequence of the last input in this state.</param>
-/// <param name="LossCounted">Its client was lost and that is counted.</param>
+/// <param name="LossCounted">The player's client was lost and that is counted.</param>
 /// <param name="Name">At most 32 bytes of UTF-8.</param>
 /// <remarks><code>
 /// offset  size  field

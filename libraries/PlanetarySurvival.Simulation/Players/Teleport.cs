@@ -16,7 +16,7 @@ internal sealed record Teleport(ulong Id, WorldPosition Place, bool IsToSpawn)
     /// <summary>The player has asked to return to its spawn point.</summary>
     public bool IsByPlayer { get; init; }
 
-    /// <summary>It replaces one to a spawn point that could not be reached.</summary>
+    /// <summary>The teleport replaces one to a spawn point that could not be reached.</summary>
     public bool IsFallback { get; init; }
 
     public TeleportCause Cause => IsByPlayer ? TeleportCause.ReturnToSpawn

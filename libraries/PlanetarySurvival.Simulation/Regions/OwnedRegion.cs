@@ -46,7 +46,7 @@ internal sealed class OwnedRegion : PartHolder
     /// <summary>The replacement of its replica that the leader is preparing; null if none.</summary>
     public ReplicaChange? ReplicaChange { get; set; }
 
-    /// <summary>Its log number when it was found idle; null if it runs in every tick.</summary>
+    /// <summary>The region's log number when it was found idle; null if it runs in every tick.</summary>
     public ulong? IdleAtNumber { get; set; }
 
     /// <summary>Whether this tick may change the region. Stages check this; output is checked against the lease's deadline again when it is sent.</summary>

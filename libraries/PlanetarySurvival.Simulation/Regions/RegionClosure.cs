@@ -17,6 +17,6 @@ public enum ClosureReason
     /// <summary>A chunk, item drop, structure or transfer in the database cannot be read. The region opens when the row or the content is repaired.</summary>
     UnreadableData,
 
-    /// <summary>Its state has ended or hung two servers. The region opens when an operator reopens it.</summary>
+    /// <summary>The region's state has ended or hung two servers. The region opens when an operator reopens it.</summary>
     Isolated,
 }

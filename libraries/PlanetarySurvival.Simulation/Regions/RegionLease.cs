@@ -9,7 +9,7 @@ internal sealed class RegionLease(ulong epoch)
     /// <summary>Whether the lease had not expired when this tick began.</summary>
     public bool IsValid { get; private set; }
 
-    /// <summary>Whether it was ever granted and has not ended, even if it has expired.</summary>
+    /// <summary>Whether the lease was ever granted and has not ended, even if it has expired.</summary>
     public bool WasGranted => Deadline.Microseconds > 0;
 
     /// <summary>Released, refused or fenced: it is never granted again.</summary>

@@ -34,7 +34,7 @@ internal sealed class RegionLifecycle(OwnedRegion region, TickContext context)
     /// <summary>For how many ticks under a lease its suspects may still wait for this server's regions to get replicas.</summary>
     public int ProbationTicks { get; set; } = ProtocolLimits.TickRate;
 
-    /// <summary>Whether it is about to close its log, and takes no new actions across its borders.</summary>
+    /// <summary>Whether the region is about to close its log, and takes no new actions across its borders.</summary>
     public bool IsWindingDown => IsQuiescing || IsLogClosed ||
         (region.View.Moving && context.Tick - SuccessorReady?.SinceTick < WindDownTicksMax);
 
@@ -42,7 +42,7 @@ internal sealed class RegionLifecycle(OwnedRegion region, TickContext context)
 
     public bool IsLoaded => Phase != RegionPhase.Loading;
 
-    /// <summary>Whether it was loaded and its log open when this tick began, and its log has not been closed since.</summary>
+    /// <summary>Whether the region was loaded and its log open when this tick began, and its log has not been closed since.</summary>
     public bool IsRunning { get; private set; }
 
     public bool IsQuiescing => Phase is RegionPhase.Quiescing or RegionPhase.Settling;

@@ -26,7 +26,7 @@ internal sealed class Reachability(TickContext context, OwnedRegions regions)
     private readonly Dictionary<Guid, uint> _unlinkedSince = [];
     private readonly Dictionary<Guid, uint> _avoidedUntil = [];
 
-    /// <summary>Their names. Called several times a second.</summary>
+    /// <summary>The names of those servers. Called several times a second.</summary>
     public IReadOnlyList<string> Unreachable()
     {
         foreach (var region in regions)

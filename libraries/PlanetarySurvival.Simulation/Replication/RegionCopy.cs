@@ -20,11 +20,11 @@ internal sealed class RegionCopy : ILogCopy
     private const int EntityBytesMin = 1024;
 
     private readonly OwnedRegion _region;
-    private readonly GroundLedger _terrain;
+    private readonly TerrainLedger _terrain;
     private readonly Queue<BodyId> _entities;
     private readonly Queue<(ChunkId Chunk, bool IsGroup)> _chunks;
 
-    public RegionCopy(OwnedRegion region, GroundLedger terrain)
+    public RegionCopy(OwnedRegion region, TerrainLedger terrain)
     {
         _region = region;
         _terrain = terrain;

@@ -15,13 +15,13 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Replication;
 
-/// <summary>The backup's side: a region as its owner last described it. Becomes the region itself if this server is promoted.</summary>
+/// <summary>A region as its owner's log has described it. It becomes the region itself if this server is promoted.</summary>
 internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 {
     /// <summary>Players in one replica; a frame with more is malformed.</summary>
     private const int PlayersMax = 10_000;
 
-    private GroundLedger? _ground;
+    private TerrainLedger? _terrain;
 
     public RegionId Region { get; } = region;
 
@@ -41,11 +41,13 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 
     public Dictionary<BodyId, EntityRecord> Entities { get; } = [];
 
-    /// <summary>The edits of its ground, apart from the field of this server: they count only together with the rest.</summary>
-    public GroundLedger Ground => _ground ??= new GroundLedger(new VoxelField(planet, chunksMax: 1) { TakesAllDeltas = true });
+    /// <summary>
+    /// The region's terrain edits. They are kept apart from this server's field, because they count only together with the rest.
+    /// </summary>
+    public TerrainLedger Terrain => _terrain ??= new TerrainLedger(new VoxelField(planet, chunksMax: 1) { TakesAllDeltas = true });
 
-    /// <summary>The chunks of <see cref="Ground"/>, without the 250 KB that it allocates in a region that has none.</summary>
-    public IEnumerable<ChunkId> EditedChunks => _ground is null ? [] : _ground.Chunks;
+    /// <summary>The chunks of <see cref="Terrain"/>, without the 250 KB that it allocates in a region that has none.</summary>
+    public IEnumerable<ChunkId> EditedChunks => _terrain is null ? [] : _terrain.Chunks;
 
     /// <summary>The edited chunks that only the database has.</summary>
     public ChunkSet PagedOut { get; } = new();
@@ -73,8 +75,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     /// <summary>This process wrote it.</summary>
     public bool IsOurs { get; private init; }
 
-    /// <summary>A region of ours as a replica: it was given to this very process again, at the next epoch.</summary>
-    public static Replica Of(OwnedRegion region, Planet planet, GroundLedger ground)
+    /// <summary>A region of this server as a replica: it was given to this very process again, at the next epoch.</summary>
+    public static Replica Of(OwnedRegion region, Planet planet, TerrainLedger terrain)
     {
         var replica = new Replica(region.Id, region.Epoch, planet) { Sealed = true, IsComplete = true, IsOurs = true };
         foreach (var player in region.Records())
@@ -87,8 +89,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             replica.Watermarks.Add(source, mark);
         for (var row = 0; row < region.Entities.Count; row++)
             replica.Entities.Add(region.Entities[row].Body.Id, region.Entities[row]);
-        foreach (var chunk in ground.Of(region.Id))
-            replica.Ground.TryTake(chunk, ground.StampOf(chunk), isChange: false, ground.Encode(chunk));
+        foreach (var chunk in terrain.Of(region.Id))
+            replica.Terrain.TryTake(chunk, terrain.StampOf(chunk), isChange: false, terrain.Encode(chunk));
         replica.PagedOut.AddRange(region.Paging.PagedOut.Groups);
         foreach (var (chunk, number) in region.Unsaved.Chunks)
             replica.Unsaved.Chunks.Add(chunk, number);
@@ -118,7 +120,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     }
 
     /// <summary>
-    /// What there is of a region by its rows, and by what was replayed of the regions that had its space when it was divided otherwise, each where it had it
+    /// What there is of a region by its rows, and by what was replayed of the regions that had its space when it was split differently, each where it had it
     /// last.
     /// </summary>
     /// <exception cref="InvalidDataException">A row cannot be read.</exception>
@@ -127,7 +129,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         var replica = new Replica(rows.Region, rows.Notes.Values.Max(note => note.Epoch), planet) { IsComplete = true };
         foreach (var (chunk, stamp, delta) in rows.Chunks)
         {
-            if (chunk.IsNone || (!IsReplayed(chunk.Region(RegionId.LevelMax)) && !replica.Ground.TryTake(chunk, stamp, isChange: false, delta)))
+            if (chunk.IsNone || (!IsReplayed(chunk.Region(RegionId.LevelMax)) && !replica.Terrain.TryTake(chunk, stamp, isChange: false, delta)))
                 throw StoredRows.Unreadable(chunk);
         }
 
@@ -202,7 +204,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         foreach (var chunk in other.EditedChunks)
         {
             if (isTaken(chunk.Region(RegionId.LevelMax)))
-                Ground.TryTake(chunk, other.Ground.StampOf(chunk), isChange: false, other.Ground.Encode(chunk));
+                Terrain.TryTake(chunk, other.Terrain.StampOf(chunk), isChange: false, other.Terrain.Encode(chunk));
         }
 
         PagedOut.AddRange(other.PagedOut.Groups.Where(group => isTaken(group.Cell)));
@@ -276,8 +278,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                     Outcomes.Remove(id);
                 break;
 
-            case LogEntryKind.Ground:
-                return TryApplyGround(number, ref reader);
+            case LogEntryKind.Chunk:
+                return TryApplyChunk(number, ref reader);
 
             case LogEntryKind.PagedOut:
                 return TryApplyPagedOut(ref reader);
@@ -324,7 +326,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             Entities.Count <= 2 * RegionEntities.RestoredMax + BodilessRecords.CountMax;
     }
 
-    private bool TryApplyGround(ulong number, ref WireReader reader)
+    private bool TryApplyChunk(ulong number, ref WireReader reader)
     {
         var isChunk = ChunkId.TryUnpack(reader.UInt64(), out var chunk);
         var (stamp, flags) = (reader.UInt64(), reader.Byte());
@@ -336,7 +338,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         if ((flags & 2) == 0)
             Unsaved.Chunks[chunk] = number;
         PagedOut.Remove(chunk);
-        return Ground.TryTake(chunk, stamp, isChange: (flags & 1) != 0, delta);
+        return Terrain.TryTake(chunk, stamp, isChange: (flags & 1) != 0, delta);
     }
 
     private bool TryApplyPagedOut(ref WireReader reader)
@@ -350,8 +352,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         foreach (var chunk in group)
         {
             Unsaved.Chunks.Remove(chunk);
-            if (_ground?.StampOf(chunk) > 0)
-                Ground.Forget(chunk);
+            if (_terrain?.StampOf(chunk) > 0)
+                Terrain.Forget(chunk);
         }
 
         return true;
@@ -359,4 +361,4 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 }
 
 /// <summary>A frame of a region's log could not be read, so this server no longer has a replica of that region.</summary>
-public sealed record ReplicaUnreadable(RegionId Region, string Owner) : Happening;
+public sealed record ReplicaUnreadable(RegionId Region, string Owner) : SimulationEvent;

@@ -21,7 +21,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Runs the game in each tick: it wakes entities, runs the systems that are due, moves walkers and delivers messages. It also runs actions.</summary>
 internal sealed class GameStage(
-    TickContext context, OwnedRegions regions, GroundLedger terrain, SolidStructures solids, PlayerRoster players, Surroundings surroundings, Messages messages, Access access, StructureContents contents, KnownStructures structures,
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, PlayerRoster players,
+    Surroundings surroundings, Messages messages, Access access, StructureContents contents, KnownStructures structures,
     Subscriptions subscriptions, ChatFilters filters, IReadOnlySet<string> handlersOff)
 {
     /// <summary>The entities of a region that each tick checks for replaced components.</summary>
@@ -133,7 +134,7 @@ internal sealed class GameStage(
             By = player.Id,
             Hand = action.Hand,
             Place = place,
-            RadiusMetres = kind is PlayerActionKind.Dig or PlayerActionKind.Fill ? action.Size / GroundEdits.SizesPerMetre : 0,
+            RadiusMetres = kind is PlayerActionKind.Dig or PlayerActionKind.Fill ? action.Size / TerrainTools.SizesPerMetre : 0,
             Target = found.Region.IsNone ? default : found.Entity with { Metres = found.Entity.Place.DistanceMetres(player.Place) },
             Item = item is { } id ? context.Content.FindItem(id)?.Name : null,
             Structure = context.Content.FindStructure(kind == PlayerActionKind.Build ? action.Target : found.Item?.Number ?? 0)?.Name,

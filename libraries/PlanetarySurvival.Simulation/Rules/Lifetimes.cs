@@ -74,4 +74,4 @@ internal static class Lifetimes
 }
 
 /// <summary>So many units of an item, or entities of a type, have reached the end of their lifetime.</summary>
-public sealed record Expired(string Name, uint Count, bool IsItem) : Happening;
+public sealed record Expired(string Name, uint Count, bool IsItem) : SimulationEvent;

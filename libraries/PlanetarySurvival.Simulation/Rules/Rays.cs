@@ -30,7 +30,7 @@ internal static class Rays
     /// With <paramref name="seenBy"/>, players and moving entities are where that player saw them. The hit has their present state.
     /// </summary>
     public static GameRayHit? Cast(
-        GroundLedger terrain, SolidStructures solids, Surroundings surroundings, in Entity self, in GameRay ray, double metres, Player? seenBy)
+        TerrainLedger terrain, SolidStructures solids, Surroundings surroundings, in Entity self, in GameRay ray, double metres, Player? seenBy)
     {
         var from = DoubleVector.From(ray.From);
         var way = DoubleVector.From(ray.Direction).NormalizedOr(default);

@@ -19,7 +19,8 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Finds players and entities for the game's handlers, whether they are in this server's regions or copies from beyond a border.</summary>
-internal sealed class Surroundings(TickContext context, OwnedRegions regions, PlayerRoster players, GhostExchange ghosts, EntityCopies copies, LagCompensation past)
+internal sealed class Surroundings(
+    TickContext context, OwnedRegions regions, PlayerRoster players, GhostExchange ghosts, EntityCopies copies, LagCompensation past)
 {
     public const int Corners = 8;
 

@@ -22,7 +22,7 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Moves the walkers that are awake.</summary>
-internal sealed class Walkers(TickContext context, GroundLedger terrain, SolidStructures solids)
+internal sealed class Walkers(TickContext context, TerrainLedger terrain, SolidStructures solids)
 {
     /// <summary>Motion is logged five times a second, so a crash sets a running walker back by 1.4 m at most.</summary>
     private const uint TicksPerLog = 18;

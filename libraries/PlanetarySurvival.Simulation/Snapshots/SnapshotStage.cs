@@ -10,9 +10,7 @@ using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Snapshots;
 
-/// <summary>
-/// Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as its link bears.
-/// </summary>
+/// <summary>Sends each client its snapshot: its own player exactly, and as much of the surroundings as its link allows.</summary>
 internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, PlayerRoster players, SceneCollector collector)
 {
     private const uint TicksPerComponents = 3;
@@ -54,7 +52,7 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
                 if (player is not { IsShown: true, Client: { Welcomed: true } client })
                     continue;
 
-                var budget = GroundStage.BudgetLeft(client, context.Options.SnapshotBytesPerSecondMax);
+                var budget = TerrainUpdates.BudgetLeft(client, context.Options.SnapshotBytesPerSecondMax);
                 var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
 
                 // The clients take turns, so that all ticks cost the same.

@@ -16,14 +16,14 @@ namespace PlanetarySurvival.Simulation.Status;
 /// <summary>What the simulation tells the rest of the process, made anew every few ticks. Immutable.</summary>
 /// <param name="Tick">The last tick.</param>
 /// <param name="MapRevision">Of the map that the simulation acts by.</param>
-/// <param name="Players">Players that this server acts for and whose clients prove to see snapshots.</param>
+/// <param name="Players">The players in this server's running regions whose clients acknowledge snapshots.</param>
 /// <param name="Entities">Players that this server simulates, with or without a client. Those who play on elsewhere do not count.</param>
-/// <param name="Regions">Regions to ask permission for.</param>
+/// <param name="Regions">The regions whose leases the server renews.</param>
 /// <param name="Wanted">Regions that players are in or near.</param>
 /// <param name="Playing">Players with a client, and for a moment those that were handed over to another server.</param>
 /// <param name="Transfers">Players that arrived from another process and were then seen.</param>
 /// <param name="Disconnects">Sessions that were lost.</param>
-/// <param name="Chunks">Chunks of the ground at hand.</param>
+/// <param name="Chunks">The generated chunks in memory.</param>
 /// <param name="TicksWithoutInput">Ticks in which a player who went on had no input, all players together.</param>
 /// <param name="Refusals">What players' clients were refused, all together.</param>
 /// <param name="Present">Where each simulated player is.</param>
@@ -35,10 +35,10 @@ public sealed record SimulationStatus(
     /// <summary>Orders statuses, of which one tick can publish several.</summary>
     internal long Sequence { get; init; }
 
-    /// <summary>A region will be ours in a moment, or is and waits for its first permission: nobody acts for its players meanwhile.</summary>
+    /// <summary>A region is about to come to this server, or waits for its first lease. Its players stand still meanwhile.</summary>
     public bool ExpectsRegion { get; init; }
 
-    /// <summary>Regions that will be ours in a moment, as far as can be told, and the epochs that they will have: permission is asked for beforehand.</summary>
+    /// <summary>The regions that are about to come to this server, with their next epochs. Their leases are requested in advance.</summary>
     public IReadOnlyList<(RegionId Region, ulong Epoch)> Expected { get; init; } = [];
 
     /// <summary>The regions on the other side of open transfers.</summary>
@@ -69,7 +69,7 @@ public sealed record SimulationStatus(
     public bool IsClosed { get; init; }
 
     /// <summary>Region loads that were refused because of stored data that cannot be read.</summary>
-    public int GroundRefused { get; init; }
+    public int LoadsRefused { get; init; }
 
     /// <summary>Edited chunks in memory, including copies from neighbours.</summary>
     public int EditedChunks { get; init; }
@@ -102,12 +102,12 @@ public sealed record SimulationStatus(
 
 /// <summary>A region that the map gives to this process.</summary>
 /// <param name="Region">Which.</param>
-/// <param name="Epoch">The epoch to ask permission for.</param>
-/// <param name="Acting">Whether permission stands now.</param>
+/// <param name="Epoch">The epoch of the lease.</param>
+/// <param name="Acting">Whether the region runs under a valid lease.</param>
 /// <param name="WasGranted">Whether a coordinator ever gave it for this epoch, and nobody took it back.</param>
 /// <param name="Players">Players with a client.</param>
-/// <param name="SyncedBackup">The incarnation that holds everything, or default.</param>
-public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Acting, bool WasGranted, int Players, Guid SyncedBackup)
+/// <param name="SyncedReplica">The incarnation that holds everything, or default.</param>
+public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Acting, bool WasGranted, int Players, Guid SyncedReplica)
 {
     /// <summary>Why the region stays closed; null if it is open or only loading.</summary>
     public RegionClosure? Closure { get; init; }
@@ -115,7 +115,7 @@ public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Ac
     /// <summary>The id of the <see cref="ReplicaChange"/> that the leader may now commit; 0 if none.</summary>
     public ulong PreparedChange { get; init; }
 
-    /// <summary>It was handed over and the coordinators do not know yet, so its lease is asked for as an expected one.</summary>
+    /// <summary>The region was handed over and the coordinators do not know yet, so its lease is asked for as an expected one.</summary>
     public bool IsProvisional { get; init; }
 
     /// <summary>Parts merge only if each of these sums fits one region.</summary>
@@ -125,7 +125,7 @@ public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Ac
 /// <summary>Where a player is.</summary>
 /// <param name="Region">The region it belongs to.</param>
 /// <param name="Place">Where its feet are.</param>
-/// <param name="Moving">Whether it is between servers.</param>
+/// <param name="Moving">Whether the player is between servers.</param>
 /// <param name="SinceTick">Since when it is in this region.</param>
 /// <param name="InputsWaiting">Inputs that are here beforehand.</param>
 /// <param name="TicksWithoutInput">Ticks in which it went on and had no input.</param>

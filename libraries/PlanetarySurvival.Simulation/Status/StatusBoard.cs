@@ -16,8 +16,9 @@ namespace PlanetarySurvival.Simulation.Status;
 
 /// <summary>Makes the <see cref="SimulationStatus"/> that the rest of the process reads.</summary>
 internal sealed class StatusBoard(
-    TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations,
-    TransferRelay relay, TransferLinks links, DeadlineWatch deadlines, DatabaseWatch database, RegionLoading loading)
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, ClientSessions sessions,
+    ReplicaProtocol replication, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations, TransferRelay relay,
+    TransferLinks links, DeadlineWatch deadlines, DatabaseWatch database, RegionLoading loading)
 {
     /// <summary>A region is wanted while something is within so many metres of it: a little more than the border zone.</summary>
     private const int WantedMetres = RegionId.BorderZoneMetres + 50;
@@ -85,7 +86,7 @@ internal sealed class StatusBoard(
 
             if (!region.Lease.HasEnded)
             {
-                var synced = region.Durability.HasInSyncReplica || region.Log.Replica is { IsCaughtUp: true } ? region.Log.Backup : default;
+                var synced = region.Durability.HasInSyncReplica || region.Log.Replica is { IsCaughtUp: true } ? region.Log.ReplicaIncarnation : default;
                 draft.Regions.Add(new RegionStatus(region.Id, region.Epoch, region.IsAuthoritative, region.Lease.WasGranted, playing, synced)
                 {
                     Closure = region.Lifecycle.Closure,
@@ -109,7 +110,7 @@ internal sealed class StatusBoard(
         }
 
         IsRegionExpected = ExpectsRegion();
-        var isClosed = handOver.IsClosed && !backups.AwaitsMigration && !handOvers.ConcernUs && !migrations.IsCommitted;
+        var isClosed = handOver.IsClosed && !replication.AwaitsMigration && !handOvers.ConcernUs && !migrations.IsCommitted;
         draft.Counts = new SimulationCounts(
             context.Tick, context.Map.Revision, draft.Playing.Count, players.Arrivals, players.Disconnects, terrain.Field.Chunks, players.TicksWithoutInput,
             players.Refusals, IsRegionExpected, isClosed, loading.Refusals, terrain.Chunks.Count, pagedOut, awaiting, database.Contact);
@@ -118,10 +119,10 @@ internal sealed class StatusBoard(
         foreach (var (player, _) in players.HandedOver)
             draft.Playing.Add(player);
         draft.Expected = IsRegionExpected || migrations.HasAny
-            ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, context.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
+            ? [.. replication.Expected.Concat(Reshaped()).Select(region => (region, context.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
             : [];
         draft.Unreachable = _reachability.Unreachable();
-        draft.SilentOwners = backups.SilentOwners();
+        draft.SilentOwners = replication.SilentOwners();
         draft.IsolatedLogins = sessions.IsolatedLogins.Current();
         links.Collect(draft.Links);
         draft.Relay = relay.Current();
@@ -148,17 +149,17 @@ internal sealed class StatusBoard(
 
     // One that was given up stays until a map says what came of it: its parts may be ours again.
     private bool ExpectsRegion() =>
-        backups.ExpectsPromotion || handOvers.ConcernUs || migrations.AwaitsLease ||
+        replication.ExpectsPromotion || handOvers.ConcernUs || migrations.AwaitsLease ||
         regions.Due.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
 
-    // What takes the place of regions that were given up to be divided or united.
+    // The regions that replace those which were released for a split or merge.
     private IEnumerable<RegionId> Reshaped()
     {
         foreach (var region in regions)
         {
-            if (region is { Lease.HasEnded: true, View.Uniting: true } && region.Id == region.Id.Parent.Child(0))
+            if (region is { Lease.HasEnded: true, View.IsMerging: true } && region.Id == region.Id.Parent.Child(0))
                 yield return region.Id.Parent;
-            for (var i = 0; i < 8 && region is { Lease.HasEnded: true, View.Dividing: true }; i++)
+            for (var i = 0; i < 8 && region is { Lease.HasEnded: true, View.IsSplitting: true }; i++)
                 yield return region.Id.Child(i);
         }
     }

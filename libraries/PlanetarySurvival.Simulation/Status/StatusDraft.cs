@@ -89,7 +89,7 @@ internal sealed class StatusDraft
         IsBoundaryTruncated = IsBoundaryTruncated,
         IsClosed = Counts.IsClosed,
         Database = Counts.Database,
-        GroundRefused = Counts.GroundRefused,
+        LoadsRefused = Counts.LoadsRefused,
         EditedChunks = Counts.EditedChunks,
         PagedOutChunks = Counts.PagedOutChunks,
         PlayersAwaitingTerrain = Counts.PlayersAwaitingTerrain,
@@ -104,4 +104,4 @@ internal sealed class StatusDraft
 /// <summary>The single values of a <see cref="SimulationStatus"/>, which describes them.</summary>
 internal readonly record struct SimulationCounts(
     uint Tick, ulong MapRevision, int Players, ulong Transfers, ulong Disconnects, int Chunks, ulong TicksWithoutInput, RefusalCounts Refusals,
-    bool ExpectsRegion, bool IsClosed, int GroundRefused, int EditedChunks, int PagedOutChunks, int PlayersAwaitingTerrain, DatabaseContact Database);
+    bool ExpectsRegion, bool IsClosed, int LoadsRefused, int EditedChunks, int PagedOutChunks, int PlayersAwaitingTerrain, DatabaseContact Database);

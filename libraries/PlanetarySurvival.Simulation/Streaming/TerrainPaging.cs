@@ -16,7 +16,9 @@ namespace PlanetarySurvival.Simulation.Streaming;
 /// Bounds the terrain edits in memory (rule P1). Above <see cref="TerrainOptions.EditedChunksKept"/> it pages out saved chunks that nothing is near, and it
 /// pages chunks in ahead of players and moving item drops: its own from the database, those of neighbours from their owners.
 /// </summary>
-internal sealed class TerrainPaging(TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players, GroundCopies copies, GroundFeeds feeds, GhostExchange ghosts, TerrainOptions options)
+internal sealed class TerrainPaging(
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, TerrainCopies copies, TerrainFeeds feeds,
+    GhostExchange ghosts, TerrainOptions options)
 {
     private const uint TicksPerRound = 10;
 
@@ -261,4 +263,4 @@ internal sealed class TerrainPaging(TickContext context, OwnedRegions regions, G
 }
 
 /// <summary>The row of a paged-out chunk is malformed, so the chunk stays paged out, or was deleted, so the chunk is unedited again.</summary>
-public sealed record ChunkNotLoaded(RegionId Region, ChunkId Chunk, bool IsDeleted) : Happening;
+public sealed record ChunkNotLoaded(RegionId Region, ChunkId Chunk, bool IsDeleted) : SimulationEvent;

@@ -12,10 +12,10 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulation.Streaming;
 
 /// <summary>
-/// Keeps the ground around the players at hand. It only asks: a worker generates, and until that is done the field answers from the planet, to the same
-/// bits, so no tick waits and nothing depends on when a chunk comes.
+/// Has a worker generate the chunks around the players. Until a chunk is ready, the field computes the same voxels from the planet, so no
+/// tick waits and no result depends on when a chunk arrives.
 /// </summary>
-internal sealed class TerrainStage(TickContext context, OwnedRegions regions, GroundLedger terrain, TerrainOptions options)
+internal sealed class TerrainStage(TickContext context, OwnedRegions regions, TerrainLedger terrain, TerrainOptions options)
 {
     // A third of a second: the fastest body comes 20 m further, and the demand looks a second ahead.
     private const uint TicksPerRound = 30;

@@ -4,7 +4,7 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Terrain;
 
-/// <summary>Which chunks of the ground a server keeps at hand.</summary>
+/// <summary>Which chunks of the terrain a server keeps in memory.</summary>
 public sealed class TerrainOptions
 {
     /// <summary>The configuration section.</summary>
@@ -13,7 +13,7 @@ public sealed class TerrainOptions
     /// <summary>Chunks that come this near to a player are generated. What is further away is answered voxel by voxel, should anything ask.</summary>
     internal int RadiusMetres { get; init; } = 20;
 
-    /// <summary>Chunks at hand at most, 64 KiB each; the least recently wanted goes.</summary>
+    /// <summary>The most generated chunks in memory, 64 KiB each. The least recently used one is evicted.</summary>
     [Range(64, 65_536)]
     public int ChunksMax { get; init; } = VoxelField.ChunksMaxDefault;
 

@@ -22,7 +22,7 @@ internal sealed class LeavingEntities(TickContext context)
     private readonly List<RegionId> _regions = [];
     private readonly List<(BodyId Entity, RegionId Target)> _leaving = [];
 
-    /// <summary>Those that leave a region now, and where to. The list is valid until the next call.</summary>
+    /// <summary>The entities that leave a region now, and their targets. The list is valid until the next call.</summary>
     public List<(BodyId Entity, RegionId Target)> Of(OwnedRegion region)
     {
         _leaving.Clear();

@@ -20,7 +20,7 @@ internal enum TransferState : byte
     Asking,
 }
 
-/// <summary>A transfer out of a region of ours.</summary>
+/// <summary>A transfer out of a region of this server.</summary>
 internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, TransferState state)
 {
     public static readonly TransferPayload Plain = new TransferPayload.Entity();
@@ -41,7 +41,7 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     /// <summary>Where a player is put; null if it keeps its place.</summary>
     public Teleport? Teleport { get; set; }
 
-    /// <summary>It is aborted if the player gets further from the target than this before the commit.</summary>
+    /// <summary>The transfer is aborted if the player gets further from the target than this before the commit.</summary>
     public double MetresMax { get; set; } = double.MaxValue;
 
     public TransferState State { get; set; } = state;
@@ -77,10 +77,10 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     public ICommit? Commit { get; set; }
 }
 
-/// <summary>What became of a transfer into a region of ours.</summary>
+/// <summary>What became of a transfer into a region of this server.</summary>
 /// <param name="Decision">What the log says of it.</param>
-/// <param name="Number">The log number that must be safe before the source is answered (rule T6).</param>
-/// <param name="DecidedTick">When it was decided here.</param>
+/// <param name="Number">The log number that must be durable before the source is answered (rule T6).</param>
+/// <param name="DecidedTick">When the transfer was decided here.</param>
 /// <param name="IsAnswered">Whether the source was told at least once; a repeated commit is answered again.</param>
 internal readonly record struct TransferOutcome(TransferDecision Decision, ulong Number, uint DecidedTick, bool IsAnswered = false)
 {

@@ -35,10 +35,10 @@ internal sealed class RegionTransfers(OwnedRegion region)
     public Dictionary<RegionId, TransferId> Watermarks { get; } = [];
 
     /// <summary>Actions of the region's players that wait for another region.</summary>
-    public int OpenErrands { get; set; }
+    public int OpenRemoteActions { get; set; }
 
     /// <summary>Whether an action across a border is under way, in either direction. The next owner could not finish it.</summary>
-    public bool HasErrands => OpenErrands + QueuedDrops.Count(queued => !queued.Payload.Owner.IsNone) > 0 ||
+    public bool HasRemoteActions => OpenRemoteActions + QueuedDrops.Count(queued => !queued.Payload.Owner.IsNone) > 0 ||
         Outgoing.Values.Any(transfer => !transfer.Payload.Owner.IsNone);
 
     /// <summary>Queues an item drop for another region and freezes it, so that nobody picks it up here.</summary>

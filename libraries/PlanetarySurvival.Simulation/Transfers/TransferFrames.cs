@@ -38,7 +38,8 @@ internal readonly record struct TransferCommit(TransferId Id, RegionId Cell, uin
 
 /// <summary>Anything but a player, with its timers.</summary>
 internal readonly record struct EntityCommit(
-    TransferId Id, RegionId Cell, TransferPayload Payload, EntityRecord Entity, IReadOnlyList<GameTimer> Timers) : IPeerFrame<EntityCommit>, ICommit
+    TransferId Id, RegionId Cell, TransferPayload Payload, EntityRecord Entity, IReadOnlyList<GameTimer> Timers)
+    : IPeerFrame<EntityCommit>, ICommit
 {
     public static byte Kind => 11;
 

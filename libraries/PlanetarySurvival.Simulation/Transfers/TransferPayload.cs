@@ -47,7 +47,7 @@ internal abstract record TransferPayload
     /// <summary>The player that the items belong to; none for the other kinds.</summary>
     public PlayerId Owner => (this as Items)?.Player ?? (this as Fill)?.Player ?? default;
 
-    /// <summary>Where it is used; null if that is where the entity is.</summary>
+    /// <summary>Where the payload is used; null if that is where the entity is.</summary>
     public WorldPosition? Destination =>
         (this as Fill)?.Place ?? (this as Parcel)?.Place ?? (this as Relocation)?.Place ?? (this as Message)?.Place;
 

@@ -17,8 +17,8 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// merges.
 /// </remarks>
 internal sealed class TransferProtocol(
-    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, Teleports teleports, TransferRelay relay, Action<OwnedRegion, ulong> joinRound)
-    : IFrameReceiver
+    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, Teleports teleports,
+    TransferRelay relay, Action<OwnedRegion, ulong> joinRound) : IFrameReceiver
 {
     private readonly TransferChannel _channel = new(context, relay);
 

@@ -11,7 +11,8 @@ namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The source's side of the <see cref="TransferProtocol"/>: it begins, commits, aborts and closes transfers.</summary>
 internal sealed class TransferSource(
-    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, Teleports teleports, TransferChannel channel, TransferCauses causes) : IFrameReceiver
+    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, Teleports teleports,
+    TransferChannel channel, TransferCauses causes) : IFrameReceiver
 {
     /// <summary>An unanswered commit or query is repeated every 100 ms at first.</summary>
     private const uint TicksPerRepeat = 9;

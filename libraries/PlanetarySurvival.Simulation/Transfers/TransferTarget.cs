@@ -11,7 +11,8 @@ namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The target's side of the <see cref="TransferProtocol"/>: it decides each transfer once and keeps the decision until it is closed.</summary>
 internal sealed class TransferTarget(
-    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, TransferChannel channel, TransferCauses causes, TransferSource outgoing) : IFrameReceiver
+    TickContext context, OwnedRegions regions, PlayerRoster players, IReadOnlyList<ICargoHandler> cargo, TransferChannel channel,
+    TransferCauses causes, TransferSource outgoing) : IFrameReceiver
 {
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
     private const double WalkingLoadMax = 0.85;
@@ -256,8 +257,8 @@ internal sealed class TransferTarget(
 
         // The query makes its sender's epoch known, so the previous owner's commit is ignored from now on (rule T2).
         // After a restore the sender may be one of the source's parts, whose epochs differ.
-        var isDivided = context.Map.RegionAround(id.Source) is null && context.Map.Epochs.HasParts(id.Source);
-        if (!(isDivided || context.IsCurrent(id.Source, senderEpoch)) || regions.Around(target) is not { IsAuthoritative: true } region)
+        var isSplit = context.Map.RegionAround(id.Source) is null && context.Map.Epochs.HasParts(id.Source);
+        if (!(isSplit || context.IsCurrent(id.Source, senderEpoch)) || regions.Around(target) is not { IsAuthoritative: true } region)
             return;
 
         if (!region.Transfers.Outcomes.ContainsKey(id) && region.Transfers.IsBelowWatermark(id))

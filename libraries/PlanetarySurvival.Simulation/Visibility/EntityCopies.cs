@@ -257,7 +257,7 @@ internal sealed class EntityCopy
     /// <summary>The number of the last frame that had it.</summary>
     public uint Frame { get; private set; }
 
-    /// <summary>Its index in <see cref="EntityCopies.InVicinity"/>.</summary>
+    /// <summary>The copy's index in <see cref="EntityCopies.InVicinity"/>.</summary>
     public int? VicinityIndex { get; set; }
 
     public void Update(in EntityRecord entity, RegionId region, uint frame)

@@ -10,8 +10,8 @@ using PlanetarySurvival.Simulation.Transfers;
 namespace PlanetarySurvival.Simulation.Visibility;
 
 /// <summary>
-/// The players near a border, as the owner there tells a neighbour of them: by their difference to what it told before. Both sides keep one. Links lose
-/// nothing, but what has no permission any more does not leave: so what is told is numbered, and once a second everything is told anew.
+/// The ghosts that a region sends to a neighbour, each as a delta against its last state. Both sides keep one list. A frame is dropped if
+/// its lease has expired, so frames are numbered, and full states are sent once a second.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -22,7 +22,7 @@ namespace PlanetarySurvival.Simulation.Visibility;
 /// </code></remarks>
 internal sealed class GhostList
 {
-    /// <summary>More players than this are not told of.</summary>
+    /// <summary>Further players are left out.</summary>
     public const int CountMax = 1024;
 
     private const int HeaderSize = 4;
@@ -32,7 +32,7 @@ internal sealed class GhostList
     private byte _number;
     private int _sinceWhole = TimesPerWhole;
 
-    /// <summary>Players that were told of last.</summary>
+    /// <summary>The number of players in the last frame.</summary>
     public int Count => _players.Count;
 
     /// <summary>One of them.</summary>

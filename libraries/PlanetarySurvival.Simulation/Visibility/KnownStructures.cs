@@ -53,7 +53,7 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
         _staleSolids.Clear();
     }
 
-    /// <summary>Those whose centre is within a distance of a place, as of the last <see cref="Update"/>.</summary>
+    /// <summary>The structures whose centres are within a distance of a place, as of the last <see cref="Update"/>.</summary>
     public List<KnownStructure> Near(WorldPosition place, double metres) => _grid.Near(place, metres);
 
     /// <summary>The newest state of a structure; null if it is gone.</summary>
@@ -246,7 +246,7 @@ internal sealed class KnownStructure(in EntityRecord entity, OwnedRegion? holder
     private readonly (BodyRecord Body, ItemId Item, uint Units, Structure? State) _entity =
         (entity.Body, entity.Item, entity.Units, entity.Structure);
 
-    /// <summary>Its type, owner and place, without components. Its state may be outdated.</summary>
+    /// <summary>The structure's type, owner and place, without components. Its state may be outdated.</summary>
     public EntityRecord Entity => new(_entity.Body, _entity.Item, _entity.Units, _entity.State);
 
     /// <summary>The region of this server that may change it; null if there is none.</summary>

@@ -43,7 +43,7 @@ internal sealed class JournaledServer : IAsyncDisposable
         _simulation = new Simulation.Simulation("a", incarnation, s_planet, new SimulationOptions(), new TerrainOptions());
         _simulation.MapChanged(new MeshView(
             1, [new ServerView("a", incarnation, true, true, "", 1, "")],
-            [new RegionView(Region, 1, "a", incarnation, null, default, BackupSynced: false, Open: true, Moving: false)]));
+            [new RegionView(Region, 1, "a", incarnation, null, default, IsReplicaSynced: false, Open: true, Moving: false)]));
         _players = players;
         _host = new Host(this);
     }

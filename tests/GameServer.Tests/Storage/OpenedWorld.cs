@@ -54,7 +54,7 @@ internal static class OpenedWorld
         var now = 0L;
         var time = s_time;
         await Wait.UntilAsync(Tick, "all regions are loaded");
-        Assert.Equal(0, (long)simulation.Status.GroundRefused);
+        Assert.Equal(0, (long)simulation.Status.LoadsRefused);
         var table = new PlayerTable(server.Get<Npgsql.NpgsqlDataSource>(), server.Name, server.Incarnation);
         var pagedOut = await PageInAsync(simulation, table);
         var lines = Describe(simulation, server.Get<Planet>()).Concat(pagedOut).ToList();

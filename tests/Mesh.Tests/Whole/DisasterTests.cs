@@ -82,14 +82,14 @@ public sealed class DisasterTests(ITestOutputHelper output)
 
         static void LoseAwaitedRegion(WholeMesh mesh)
         {
-            if (mesh.Owned.FirstOrDefault(region => region is { Dependencies.IsAwaited: true, View.BackupSynced: true }) is not { } awaited)
+            if (mesh.Owned.FirstOrDefault(region => region is { Dependencies.IsAwaited: true, View.IsReplicaSynced: true }) is not { } awaited)
             {
                 mesh.Time.After(10 * Timeline.Millisecond, () => LoseAwaitedRegion(mesh));
                 return;
             }
 
             mesh.LoseMachine(awaited.View.Owner!);
-            mesh.LoseMachine(awaited.View.Backup!);
+            mesh.LoseMachine(awaited.View.Replica!);
         }
     }
 

@@ -59,7 +59,7 @@ public sealed class VanishedMachineTests
 
         Assert.Null(mesh.Run(10 * Timeline.Second, _ => mesh.Time.After(6 * Timeline.Second, () =>
         {
-            var played = mesh.Owned.First(owned => owned is { View.BackupSynced: true, IsAuthoritative: true, Players.Count: > 0 })!;
+            var played = mesh.Owned.First(owned => owned is { View.IsReplicaSynced: true, IsAuthoritative: true, Players.Count: > 0 })!;
             region = mesh.Map.Regions[played.Id];
             Look();
             mesh.Servers[region.Owner.Server].Stop(3 * Timeline.Second);

@@ -41,7 +41,7 @@ internal sealed class CrowdRig
         BusyTicks = new long[servers];
         var regions = new (int X, int Z)[] { (1, 1), (-1, 1), (1, -1), (-1, -1) }.Select((corner, i) => new RegionView(
             RegionId.At(GameRig.Beside(corner.X, corner.Z), 0), 1, _names[i % servers], _incarnations[i % servers],
-            _names[(i + 1) % servers], _incarnations[(i + 1) % servers], BackupSynced: true, Open: true, Moving: false));
+            _names[(i + 1) % servers], _incarnations[(i + 1) % servers], IsReplicaSynced: true, Open: true, Moving: false));
         var views = _names.Select((name, i) => new ServerView(name, _incarnations[i], true, true, "127.0.0.1", 7000, ""));
         _map = new MeshView(1, views, regions);
         foreach (var host in Hosts)

@@ -37,7 +37,7 @@ internal sealed class LinkRig : TimeProvider, IDisposable
             let replica = Array.Find(Servers, server => server != owner)
             select new RegionView(
                 RegionId.At(GameRig.Beside(x, z), 0), 1, owner.Name, owner.Incarnation, replica?.Name, replica?.Incarnation ?? default,
-                BackupSynced: replica is not null, Open: true, Moving: false);
+                IsReplicaSynced: replica is not null, Open: true, Moving: false);
         Map = new MeshView(
             1, Servers.Select(server => new ServerView(server.Name, server.Incarnation, true, true, "127.0.0.1", server.Port, "")), regions);
         foreach (var server in Servers)

@@ -101,9 +101,9 @@ internal sealed class LinkServer : RigServer
     public override void Disconnect(DisconnectClient request) =>
         Answer(() => _connections.GetValueOrDefault(request.Connection).End?.Close(request.Reason, _rig.Micros));
 
-    public override void Record(Happening happening)
+    public override void Record(SimulationEvent occurred)
     {
-        if (happening is HandlerFailed failed)
+        if (occurred is HandlerFailed failed)
             throw new InvalidOperationException($"The handler {failed.Handler} failed.", failed.Cause);
     }
 

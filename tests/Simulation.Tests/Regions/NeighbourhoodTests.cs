@@ -36,7 +36,7 @@ public sealed class NeighbourhoodTests
         Assert.Equal(["s1", "s11", "s12", "s13", "s3"], LinkPlan.PeersOf(map, "s2").Order(StringComparer.Ordinal));
         plan.Update(map, TimeSpan.Zero);
 
-        row[2] = row[2] with { Backup = "s19" };
+        row[2] = row[2] with { Replica = "s19" };
         map = new MeshView(2, Servers(20), row);
         plan.Update(map, LinkPlan.KeptFor);
         Assert.Equal((true, true, false), (plan.Needs("s12"), plan.Needs("s19"), plan.Needs("s0")));

@@ -72,7 +72,7 @@ public class OwnedRegionTests
         var region = Of(Region().View);
         region.Log.SendTo(new Heir("game-server-1", Backup));
         region.Log.BeginJournal();
-        Flush(region, new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1)), tick: 1);
+        Flush(region, new TerrainLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1)), tick: 1);
         var number = region.Log.Number;
         region.Log.Answered(region.Log.Replica!, number);
         region.Log.Written(number);
@@ -98,7 +98,7 @@ public class OwnedRegionTests
     public void A_copy_to_a_replica_waits_for_a_slow_link_and_does_not_start_again()
     {
         var region = Region();
-        var ground = new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1));
+        var ground = new TerrainLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1));
         Assert.True(ground.TryTake(ChunkId.At(Id.Origin), 1, isChange: false, [1, 1, 0, 0, 0, 1, 0, 0, 0x1E, 0xF0, 1, 0]));
         region.Players.Add(new Player(new PlayerId(5), "x", 1, 3, region));
         region.Log.SendTo(new Heir("game-server-1", Backup));
@@ -165,7 +165,7 @@ public class OwnedRegionTests
     }
 
     private static OwnedRegion Region() => Of(new RegionView(
-        Id, 1, "game-server-0", Guid.NewGuid(), "game-server-1", Backup, BackupSynced: true, Open: true, Moving: false));
+        Id, 1, "game-server-0", Guid.NewGuid(), "game-server-1", Backup, IsReplicaSynced: true, Open: true, Moving: false));
 
     /// <summary>A loaded region on a server that has nothing else.</summary>
     internal static OwnedRegion Of(RegionView view)
@@ -175,7 +175,7 @@ public class OwnedRegionTests
         return region;
     }
 
-    private static int Flush(OwnedRegion region, GroundLedger ground, uint tick, int room = RegionLog.CopyBytesPerTick)
+    private static int Flush(OwnedRegion region, TerrainLedger ground, uint tick, int room = RegionLog.CopyBytesPerTick)
     {
         var entityRoom = RegionLog.CopyBytesPerTick;
         return region.Log.Flush(region, _ => new RegionCopy(region, ground), new OutputBuffer(), tick, ref entityRoom, room);

@@ -84,7 +84,7 @@ internal sealed class GameRig
 
     public List<RigPlayer> Players { get; } = [];
 
-    public List<Happening> Happenings { get; } = [];
+    public List<SimulationEvent> Happenings { get; } = [];
 
     public List<Mail> Mail { get; } = [];
 
@@ -261,7 +261,7 @@ internal sealed class GameRig
 
         public override void Disconnect(DisconnectClient request) => rig.Players[request.Connection - 1].Denied = request.Reason;
 
-        public override void Record(Happening happening) => rig.Happenings.Add(happening);
+        public override void Record(SimulationEvent occurred) => rig.Happenings.Add(occurred);
 
         public override void Request(FinishTeleport request) => rig.Teleports.RemoveAll(order => order.Id == request.Id);
 

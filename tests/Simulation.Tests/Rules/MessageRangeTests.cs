@@ -102,7 +102,7 @@ public sealed class MessageRangeTests
         rig.Run(60);
 
         Assert.Equal(3u, Assert.Single(rig.Entities, entity => entity.IsDrop).Units);
-        Assert.Contains(rig.Happenings, happening => happening is HandlerLogged { Text: "Expired with 3" });
+        Assert.Contains(rig.Happenings, occurred => occurred is HandlerLogged { Text: "Expired with 3" });
         Assert.Equal(0, rig.Units("stone"));
     }
 

@@ -105,7 +105,7 @@ public sealed class TownTests
         Array.ForEach(town, one => mesh.Lay(region, one));
         mesh.Run(300);
         var view = mesh.RegionAt(town[0].Centre)!;
-        var heir = mesh.Servers[view.Backup!];
+        var heir = mesh.Servers[view.Replica!];
 
         mesh.Kill(view.Owner!);
         mesh.RunUntil(() => heir.Simulation.Regions.Count(one => one.IsAuthoritative) >= mesh.Regions.Count() - 1);

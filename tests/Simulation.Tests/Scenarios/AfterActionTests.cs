@@ -37,14 +37,14 @@ public sealed class AfterActionTests
     {
         var mesh = new Scenario(servers: 3, seed: 31, game: new MeshSimulator(Game));
         mesh.Run(100);
-        var (client, way) = ErrandsTests.StandingBeforeTheFace(mesh);
+        var (client, way) = RemoteActionTests.StandingBeforeTheFace(mesh);
         var place = client.Place.Offset(way, 1024, 0);
         mesh.Lay(mesh.RegionAt(place)!.Region, EntityRecord.AtRest(new BodyId(77), Material.Iron, 6400, place));
         mesh.Run(60);
 
-        ErrandsTests.Do(mesh, client, new PlayerAction(PlayerActionKind.Take, Hand.Left, default, 0, 0, 0, 0, 77));
-        ErrandsTests.Do(mesh, client, new PlayerAction(PlayerActionKind.Dig, Hand.Left, default, 16, way, 0, 0, 0));
-        ErrandsTests.Do(mesh, client, new PlayerAction(PlayerActionKind.Fill, Hand.Right, Material.Iron, 16, way, 0, 0, 0));
+        RemoteActionTests.Do(mesh, client, new PlayerAction(PlayerActionKind.Take, Hand.Left, default, 0, 0, 0, 0, 77));
+        RemoteActionTests.Do(mesh, client, new PlayerAction(PlayerActionKind.Dig, Hand.Left, default, 16, way, 0, 0, 0));
+        RemoteActionTests.Do(mesh, client, new PlayerAction(PlayerActionKind.Fill, Hand.Right, Material.Iron, 16, way, 0, 0, 0));
 
         Assert.Equal(
             ["Take Left 0 iron 77", "Dig Left 1  0", "Fill Right 1 iron 0"],
@@ -55,7 +55,7 @@ public sealed class AfterActionTests
     {
         var mesh = new Scenario(servers: 3, seed: 31, hasDisks: true, game: new MeshSimulator(Game));
         mesh.Run(100);
-        var (client, way) = ErrandsTests.StandingBeforeTheFace(mesh);
+        var (client, way) = RemoteActionTests.StandingBeforeTheFace(mesh);
         mesh.Acting().SelectMany(owned => owned.Region.Players).Single().Add(Material.Titanium, 1000);
         mesh.Run(20);
         var before = Materials();

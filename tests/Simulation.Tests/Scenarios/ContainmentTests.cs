@@ -42,7 +42,7 @@ public sealed class ContainmentTests
         _server.StallTick(60 * Timeline.Second);
         _mesh.Run(5 * Second);
 
-        Assert.All(owned, was => Assert.Contains(_mesh.Acting(), now => now.Region.Id == was.Region && now.World.Context.Server == was.Backup));
+        Assert.All(owned, was => Assert.Contains(_mesh.Acting(), now => now.Region.Id == was.Region && now.World.Context.Server == was.Replica));
     }
 
     [Theory]

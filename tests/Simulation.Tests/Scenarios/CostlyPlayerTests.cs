@@ -42,7 +42,7 @@ public sealed class CostlyPlayerTests(ITestOutputHelper output)
         Assert.Equal(0, Exclusions);
         Assert.InRange(Epochs - epochs, 1, _mesh.Regions.Count());
         Assert.InRange(relievedAt - began, 0u, 40u * Second);
-        Assert.DoesNotContain(_mesh.Regions, region => region.Backup == _players[0].Server!.Name && servers > 2);
+        Assert.DoesNotContain(_mesh.Regions, region => region.Replica == _players[0].Server!.Name && servers > 2);
         Assert.All(_players, player => Assert.True(player.IsPlaying));
 
         _mesh.CostOf = null;

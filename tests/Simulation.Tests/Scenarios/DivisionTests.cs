@@ -56,7 +56,7 @@ public class DivisionTests
             var safe = clients.Select(client => client.SafeMax).ToArray();
             var region = mesh.Regions.Single(view => view.Region == clients[ticks % 6].Last.Region);
             mesh.Divide(region.Region);
-            mesh.After(ticks, () => mesh.Kill(isOwner ? region.Owner! : region.Backup!));
+            mesh.After(ticks, () => mesh.Kill(isOwner ? region.Owner! : region.Replica!));
             mesh.Run(600);
 
             Assert.All(clients.Zip(safe), pair => Assert.True(
@@ -148,7 +148,7 @@ public class DivisionTests
         var mesh = new Scenario(servers: 2, seed: 7, hasDisks: true);
         var whole = new RegionId(0, 0, -4, 0);
         mesh.Servers["game-server-0"].Await(whole);
-        mesh.RunUntil(() => mesh.Regions.Any(view => view.Region == whole && view.BackupSynced));
+        mesh.RunUntil(() => mesh.Regions.Any(view => view.Region == whole && view.IsReplicaSynced));
         mesh.Divide(whole);
         mesh.RunUntil(() => Parts().Count() == 8);
         var kind = Settler.Kind("storage");
@@ -164,7 +164,7 @@ public class DivisionTests
         for (var left = 90 * 900; left > 0 && mesh.Mesh.Map.Overlaps(whole); left -= 45)
         {
             mesh.Run(45);
-            Assert.DoesNotContain(Parts(), part => part.View.Uniting || part.Lifecycle.IsQuiescing);
+            Assert.DoesNotContain(Parts(), part => part.View.IsMerging || part.Lifecycle.IsQuiescing);
         }
 
         Assert.False(mesh.Mesh.Map.Overlaps(whole));
@@ -193,7 +193,7 @@ public class DivisionTests
         for (var second = 0; second < 140; second++)
         {
             mesh.Run(90);
-            Assert.DoesNotContain(mesh.Regions, view => view.Uniting);
+            Assert.DoesNotContain(mesh.Regions, view => view.IsMerging);
         }
 
         Assert.Contains(mesh.Regions, view => view.Region.Level == 1);
@@ -205,7 +205,7 @@ public class DivisionTests
     /// <summary>Some region around the pole is divided, or united with its siblings, if that can be.</summary>
     private static void Reshape(Scenario mesh, Random random)
     {
-        var regions = mesh.Regions.Where(view => view is { BackupSynced: true, Moving: false, Dividing: false, Uniting: false }).ToArray();
+        var regions = mesh.Regions.Where(view => view is { IsReplicaSynced: true, Moving: false, IsSplitting: false, IsMerging: false }).ToArray();
         if (regions.Length == 0)
             return;
 

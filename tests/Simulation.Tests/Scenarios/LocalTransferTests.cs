@@ -29,9 +29,9 @@ public sealed class LocalTransferTests
     public void A_new_replica_of_the_source_gets_the_player()
     {
         LeaveInAnOutage();
-        var lost = Source.View.Backup!;
+        var lost = Source.View.Replica!;
         _mesh.Kill(lost);
-        _mesh.RunUntil(() => Source.View is { BackupSynced: true, Backup: var backup } && backup != lost);
+        _mesh.RunUntil(() => Source.View is { IsReplicaSynced: true, Replica: var backup } && backup != lost);
 
         _mesh.Kill(Source.View.Owner!);
         _mesh.RunUntil(() => _mesh.Acting().Any(owned => owned.Region.Id == SourceId));

@@ -48,7 +48,7 @@ public class LongTickTests
         var gift = new Goods(Material.Iron, 2);
         StallOn(MessageKind.TradeOffer);
 
-        ErrandsTests.Do(_mesh, ada, PlayerAction.Trade(bob.Id, gift, default));
+        RemoteActionTests.Do(_mesh, ada, PlayerAction.Trade(bob.Id, gift, default));
 
         Assert.Equal(1, _stalls);
         Assert.Equal(new TradeOffer(ada.Id, gift, default, IsDone: true), Assert.Single(bob.Offers));
@@ -98,10 +98,10 @@ public class LongTickTests
     private ScriptedPlayer DigWithStall(Action stall, bool isAcrossBorder)
     {
         _mesh.Run(100);
-        var (client, way) = ErrandsTests.StandingBeforeTheFace(_mesh);
+        var (client, way) = RemoteActionTests.StandingBeforeTheFace(_mesh);
         stall();
         var dig = new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 16, isAcrossBorder ? way : default, 0, 0, 0);
-        ErrandsTests.Do(_mesh, client, dig);
+        RemoteActionTests.Do(_mesh, client, dig);
 
         Assert.True(_stalls > 0);
         Assert.NotEmpty(DiggersTests.Ground(_mesh));

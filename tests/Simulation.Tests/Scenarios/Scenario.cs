@@ -82,7 +82,7 @@ internal sealed partial class Scenario : Script
     public IEnumerable<RegionView> Regions => _mesh.Map.Regions.Values.Select(region => new RegionView(
         region.Id, region.Epoch, region.Owner.Server, region.Owner.Incarnation.Value, region.Backup?.Server,
         region.Backup?.Incarnation.Value ?? default, region.BackupSynced, region.Open, region.Moving)
-    { Dividing = region.Dividing, Uniting = region.Uniting });
+    { IsSplitting = region.Dividing, IsMerging = region.Uniting });
 
     public RegionView? RegionAt(WorldPosition place) => Regions.FirstOrDefault(region => region.Region.Contains(place));
 
@@ -140,7 +140,7 @@ internal sealed partial class Scenario : Script
     public bool TryUnite(RegionId region)
     {
         _mesh.Log.Impose(new MeshCommand.Unite(region, EpochOf(region)));
-        return Regions.Any(part => part.Region.Parent == region && part.Uniting);
+        return Regions.Any(part => part.Region.Parent == region && part.IsMerging);
     }
 
     /// <summary>The coordinators lose their logs (rule L7).</summary>

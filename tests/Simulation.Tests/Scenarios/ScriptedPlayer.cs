@@ -22,7 +22,7 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
         _scenario = scenario;
         InputsPerStep = PacketsPerStepMax = 1;
         Behaviour = _ => default;
-        Ground = new GroundLedger(new VoxelField(scenario.Planet, chunksMax: 1));
+        Ground = new TerrainLedger(new VoxelField(scenario.Planet, chunksMax: 1));
     }
 
     /// <summary>Released SDKs send four while their server is behind.</summary>
@@ -52,7 +52,7 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
 
     public List<ReportAnswer> ReportAnswers { get; } = [];
 
-    public GroundLedger Ground { get; }
+    public TerrainLedger Ground { get; }
 
     /// <summary>The most ticks between two snapshots with more applied inputs. A test may reset it.</summary>
     public uint LongestGap { get; set; }

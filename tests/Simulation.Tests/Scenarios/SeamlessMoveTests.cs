@@ -40,7 +40,7 @@ public class SeamlessMoveTests
         var before = mesh.Regions.Single(view => view.Region == client.Last.Region);
 
         Migrate(mesh, client);
-        mesh.Kill(before.Backup!);
+        mesh.Kill(before.Replica!);
         mesh.Run(270);
 
         var after = mesh.Regions.Single(view => view.Region == before.Region);

@@ -305,7 +305,7 @@ public class TradersTests
     private static void Die(Scenario mesh, RegionId region)
     {
         var view = mesh.Regions.Single(view => view.Region == region);
-        mesh.Cut(view.Owner!, view.Backup!, 1000);
+        mesh.Cut(view.Owner!, view.Replica!, 1000);
         mesh.Run(3);
         mesh.Kill(view.Owner!);
     }

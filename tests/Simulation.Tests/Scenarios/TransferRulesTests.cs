@@ -301,7 +301,7 @@ public sealed class TransferRulesTests
         _held.UnionWith(_mesh.Servers.Keys.Select(server => (TransferQuery.Kind, (string?)server, (string?)null)));
         _held.Add((TransferCommit.Kind, _source, null));
         var leaving = _mesh.Servers[_source].Simulation.Players[_client.Id];
-        var heir = _mesh.Regions.Single(view => view.Region == leaving.Region.Id).Backup!;
+        var heir = _mesh.Regions.Single(view => view.Region == leaving.Region.Id).Replica!;
         Assert.NotEqual(_target, heir);
         RunUntilSent(TransferCommit.Kind, _source);
         var replica = _mesh.Servers[heir].Simulation;

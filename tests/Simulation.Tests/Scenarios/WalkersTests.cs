@@ -132,14 +132,14 @@ public class WalkersTests
         mesh.Run(90 * 3);
         var gone = Assert.Single(mesh.Happenings.OfType<RegionHandedOver>());
         var came = Assert.Single(mesh.Happenings.OfType<RegionTakenOver>());
-        Assert.Equal((moved.Region, 1ul, moved.Backup), (gone.Region, gone.Epoch, gone.To));
+        Assert.Equal((moved.Region, 1ul, moved.Replica), (gone.Region, gone.Epoch, gone.To));
         Assert.Equal((moved.Region, 2ul, moved.Owner, gone.Players), (came.Region, came.Epoch, came.From, came.Players));
         Assert.InRange(came.PauseTicks!.Value, gone.Ticks, 90u);
 
-        var lost = mesh.Regions.Where(view => view.Owner == moved.Backup).Select(view => view.Region).ToHashSet();
-        mesh.Kill(moved.Backup!);
+        var lost = mesh.Regions.Where(view => view.Owner == moved.Replica).Select(view => view.Region).ToHashSet();
+        mesh.Kill(moved.Replica!);
         mesh.Run(90 * 3);
-        var saved = mesh.Happenings.OfType<RegionTakenOver>().Where(region => region.From == moved.Backup).ToArray();
+        var saved = mesh.Happenings.OfType<RegionTakenOver>().Where(region => region.From == moved.Replica).ToArray();
         Assert.Equal(lost, saved.Select(region => region.Region).ToHashSet());
         Assert.All(saved, region => Assert.NotNull(region.PauseTicks));
 
@@ -167,7 +167,7 @@ public class WalkersTests
                 mesh.RunUntil(() => mesh.Regions.Single(view => view.Region == region).Epoch > 1);
                 var view = mesh.Regions.Single(view => view.Region == region);
                 if (isCut)
-                    mesh.Cut(view.Owner!, view.Backup!, 150);
+                    mesh.Cut(view.Owner!, view.Replica!, 150);
                 mesh.After(ticks, () => mesh.Kill(view.Owner!));
             });
         }
@@ -182,7 +182,7 @@ public class WalkersTests
         foreach (var ticks in Sweep.Ticks(40))
             Moved(servers, ticks, (mesh, region) =>
             {
-                var target = mesh.Regions.Single(view => view.Region == region).Backup!;
+                var target = mesh.Regions.Single(view => view.Region == region).Replica!;
                 mesh.After(ticks, () => mesh.Kill(target));
             });
     }
@@ -212,7 +212,7 @@ public class WalkersTests
             mesh.Move(region);
         mesh.Run(90 * 3);
 
-        Assert.All(mesh.Regions, view => Assert.True(view is { Epoch: 2, BackupSynced: true }, $"{view}"));
+        Assert.All(mesh.Regions, view => Assert.True(view is { Epoch: 2, IsReplicaSynced: true }, $"{view}"));
     }
 
     [Fact]
@@ -256,7 +256,7 @@ public class WalkersTests
         mesh.Run(45);
         var (replica, id) = (mesh.Servers["game-server-1"].Simulation, mesh.Regions.First(view => view.Owner == "game-server-0").Region);
         var named = replica.Context.Map;
-        var unnamed = named.Regions.Select(view => view.Region == id ? view with { Backup = null, BackupIncarnation = default } : view);
+        var unnamed = named.Regions.Select(view => view.Region == id ? view with { Replica = null, ReplicaIncarnation = default } : view);
 
         replica.MapChanged(new MeshView(named.Revision + 1, named.Servers, unnamed));
         replica.MapChanged(new MeshView(named.Revision + 2, named.Servers, named.Regions));
@@ -346,8 +346,8 @@ public class WalkersTests
         var client = Walker(mesh, 1);
         client.IsDone = true;
         var home = mesh.Regions.Single(view => view.Region == RegionId.At(new World.Planet(7, 8000).SpawnPlace(client.Id)));
-        var ticket = new Ticket(client.Id, 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, false, home.Backup!, "x");
-        mesh.Servers[home.Backup!].Simulation.ClientConnected(1000, ticket, ConnectReason.Join);
+        var ticket = new Ticket(client.Id, 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, false, home.Replica!, "x");
+        mesh.Servers[home.Replica!].Simulation.ClientConnected(1000, ticket, ConnectReason.Join);
         mesh.Run(20);
         client.IsDone = false;
         mesh.Run(90);
@@ -496,7 +496,7 @@ public class WalkersTests
                 break;
             case 2:
                 var view = mesh.Regions.ElementAt(random.Next(8));
-                if (view is { BackupSynced: true, Moving: false })
+                if (view is { IsReplicaSynced: true, Moving: false })
                     mesh.Move(view.Region);
                 break;
             case 3:

@@ -76,7 +76,7 @@ public class RunningBaseTests
     private static RunningBase Part()
     {
         var region = Regions.OwnedRegionTests.Of(new RegionView(
-            RegionId.At(Foot), 1, "game-server-0", Guid.NewGuid(), null, default, BackupSynced: false, Open: true, Moving: false));
+            RegionId.At(Foot), 1, "game-server-0", Guid.NewGuid(), null, default, IsReplicaSynced: false, Open: true, Moving: false));
         Build(1, "storage", 2.9, 0, new MachineState(0, 0, Units(Material.Iron, 1000)));
         Build(2, "storage", -2.9, 0, new MachineState(0, 0, Units(Material.Iron, 1000)));
         Build(3, "conveyor", 0, 0, new MachineState(0, 7, default));

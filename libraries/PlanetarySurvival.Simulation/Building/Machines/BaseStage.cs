@@ -17,7 +17,8 @@ using PlanetarySurvival.World.Automation;
 namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>Wakes the machine networks that players come near, keeps them at the present time, and lets them sleep when nobody is there any more.</summary>
-internal sealed class BaseStage(TickContext context, PlayerRoster players, MachineNetworks networks, BorderLinks links, GhostExchange ghosts, Vicinity vicinity)
+internal sealed class BaseStage(
+    TickContext context, PlayerRoster players, MachineNetworks networks, BorderLinks links, GhostExchange ghosts, Vicinity vicinity)
 {
     /// <summary>From so far away nobody reaches a base before it has caught up with a day.</summary>
     private const double NearMetres = 60;

@@ -22,7 +22,8 @@ namespace PlanetarySurvival.Simulation.Building;
 /// Groups all known structures into machine networks, across regions, and gives each region its part of them. The connections follow from places and
 /// permissions alone, so every server finds the same. After a change only the networks around it are laid out again.
 /// </summary>
-internal sealed class MachineNetworks(TickContext context, OwnedRegions regions, KnownStructures structures, Access access, EntityLists lists)
+internal sealed class MachineNetworks(
+    TickContext context, OwnedRegions regions, KnownStructures structures, Access access, EntityLists lists)
 {
     /// <summary>After a failover, players and regions come first. Machines catch up.</summary>
     public const int BacklogDelayTicks = ProtocolLimits.TickRate / 2;

@@ -29,7 +29,7 @@ namespace PlanetarySurvival.Simulation.Building;
 /// <param name="content">Defines all its structures.</param>
 /// <param name="region">The region.</param>
 /// <param name="members">How the network is connected.</param>
-/// <param name="structures">Its structures as they are logged, or copied.</param>
+/// <param name="structures">The network's structures as they are logged, or copied.</param>
 /// <param name="isOwn">Which of them the region holds.</param>
 internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseMember[] members, EntityRecord[] structures, bool[] isOwn)
 {
@@ -67,16 +67,16 @@ internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseM
     public (int Row, int From, int To)[] Exports { get; } =
         [.. members.Select((member, row) => (row, member.From, member.To)).Where(conveyor => isOwn[conveyor.From] && !isOwn[conveyor.To])];
 
-    /// <summary>Whether it is being brought up to the present, or is there.</summary>
+    /// <summary>Whether the network is being brought up to the present, or is there.</summary>
     public bool IsAwake => _machines is not null;
 
-    /// <summary>When it was logged. Storages have no time, so a part without machines takes that of the others.</summary>
+    /// <summary>When the network was logged. Storages have no time, so a part without machines takes that of the others.</summary>
     public long KeptAt { get; private set; } =
         structures.Where((_, row) => isOwn[row]).Max(entity => entity.Structure!.StateAt) is > 0 and var own
             ? own
             : structures.Max(entity => entity.Structure!.StateAt);
 
-    /// <summary>How far it has been simulated, while it is awake.</summary>
+    /// <summary>How far the network has been simulated, while it is awake.</summary>
     public long Time { get; private set; }
 
     /// <summary>The server's tick in which it woke.</summary>

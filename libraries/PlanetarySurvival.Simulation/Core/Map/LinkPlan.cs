@@ -52,15 +52,15 @@ internal sealed class LinkPlan(string self)
             var next = map.Advice.ChangeOf(region)?.Next?.Server;
             if (region.Owner == server || next == server)
                 Add(region.Owner == server ? next : region.Owner);
-            if (region.Owner != server && region.Backup != server)
+            if (region.Owner != server && region.Replica != server)
                 continue;
 
             Add(region.Owner);
-            Add(region.Backup);
+            Add(region.Replica);
             foreach (var neighbour in map.Touching(region.Region))
             {
                 Add(neighbour.Owner);
-                Add(region.Owner == server ? neighbour.Backup : null);
+                Add(region.Owner == server ? neighbour.Replica : null);
             }
         }
 

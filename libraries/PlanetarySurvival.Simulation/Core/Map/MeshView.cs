@@ -40,7 +40,7 @@ public sealed class MeshView
     /// <summary>The newest incarnation of every server.</summary>
     public ImmutableArray<ServerView> Servers { get; }
 
-    /// <summary>Those of this revision; only read.</summary>
+    /// <summary>The epochs of this revision. Callers only read them.</summary>
     internal SpaceEpochs Epochs { get; } = new();
 
     /// <summary>The same revision with other advice.</summary>
@@ -136,16 +136,16 @@ public sealed record ServerView(string Name, Guid Incarnation, bool Alive, bool 
 
 /// <summary>An active region in the map; see RegionEntry in mesh.proto.</summary>
 public sealed record RegionView(
-    RegionId Region, ulong Epoch, string? Owner, Guid OwnerIncarnation, string? Backup, Guid BackupIncarnation,
-    bool BackupSynced, bool Open, bool Moving)
+    RegionId Region, ulong Epoch, string? Owner, Guid OwnerIncarnation, string? Replica, Guid ReplicaIncarnation,
+    bool IsReplicaSynced, bool Open, bool Moving)
 {
-    /// <summary>It is to be divided into its eight parts.</summary>
-    public bool Dividing { get; init; }
+    /// <summary>The region is to be split into its eight parts.</summary>
+    public bool IsSplitting { get; init; }
 
-    /// <summary>It is to be united with its seven siblings.</summary>
-    public bool Uniting { get; init; }
+    /// <summary>The region is to be merged with its seven siblings.</summary>
+    public bool IsMerging { get; init; }
 
-    /// <summary>Its owner was not the in-sync replica of the previous epoch, so a copy that it holds may lack acknowledged writes.</summary>
+    /// <summary>The region's owner was not the in-sync replica of the previous epoch, so a copy that it holds may lack acknowledged writes.</summary>
     public bool Cold { get; init; }
 
     /// <summary>The former owner has announced this entry, and no map of the coordinators has confirmed it yet (rule L8).</summary>

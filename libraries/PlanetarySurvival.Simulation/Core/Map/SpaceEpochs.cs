@@ -1,7 +1,8 @@
 namespace PlanetarySurvival.Simulation.Core;
 
 /// <summary>
-/// The highest known epochs. Regions that share space are one to it (rule L6): whoever acts for a part has replaced the whole, and the other way round.
+/// The highest known epochs. Regions that share space count as one (rule L6): the owner of a part has replaced that of the whole, and the
+/// other way round.
 /// </summary>
 internal sealed class SpaceEpochs
 {

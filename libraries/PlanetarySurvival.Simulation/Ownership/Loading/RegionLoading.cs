@@ -15,10 +15,11 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Ownership;
 
 /// <summary>
-/// Brings the edited ground and the entities of a region that opens: from the replica that was kept here, else from the database. The region does not act
-/// before it has them; the tick goes on meanwhile.
+/// Loads the terrain edits and entities of a region that opens, from this server's replica or else from the database. The region does not
+/// run before it has them. The tick goes on meanwhile.
 /// </summary>
-internal sealed class RegionLoading(TickContext context, OwnedRegions regions, GroundLedger terrain, TerrainPaging paging, DatabaseWatch database)
+internal sealed class RegionLoading(
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, TerrainPaging paging, DatabaseWatch database)
 {
     /// <summary>The database is asked again after half a second.</summary>
     private const uint TicksPerRetry = ProtocolLimits.TickRate / 2;
@@ -33,7 +34,7 @@ internal sealed class RegionLoading(TickContext context, OwnedRegions regions, G
     public bool TryBegin(OwnedRegion region, Replica replica)
     {
         Invariant.AtMost(replica.Epoch + 1, region.Epoch, "a region continues from an earlier epoch");
-        if (TryDivide(region, replica.Entities.Values))
+        if (TrySplit(region, replica.Entities.Values))
             return false;
 
         try
@@ -47,7 +48,7 @@ internal sealed class RegionLoading(TickContext context, OwnedRegions regions, G
         }
 
         region.Opening.LoadAtTick = null;
-        region.Opening.LoadingTerrain = new GroundArrival(terrain, region.Id, replica);
+        region.Opening.LoadingTerrain = new TerrainLoad(terrain, region.Id, replica);
         region.Opening.LoadingReplica = replica;
         region.Paging.PagedOut.AddRange(replica.PagedOut.Groups);
 
@@ -62,7 +63,7 @@ internal sealed class RegionLoading(TickContext context, OwnedRegions regions, G
         return true;
     }
 
-    public void Step() => Step(GroundArrival.BytesPerTick);
+    public void Step() => Step(TerrainLoad.BytesPerTick);
 
     /// <param name="bytesLeft">Terrain edits that may be taken in.</param>
     public void Step(int bytesLeft)
@@ -80,7 +81,7 @@ internal sealed class RegionLoading(TickContext context, OwnedRegions regions, G
                 continue;
             }
 
-            // While somebody from before may still be acting, rows and journals may still lack what it acknowledges (rule R1).
+            // While a former owner may still hold a lease, the checkpoint and the journals may lack writes that it acknowledges (rule R1).
             if (region.Opening.LoadAtTick <= context.Tick && region.View.Open)
             {
                 region.Opening.LoadAtTick = null;
@@ -121,7 +122,7 @@ internal sealed class RegionLoading(TickContext context, OwnedRegions regions, G
         try
         {
             EntityRecord[] entities = [.. load.Entities.Select(StoredRows.ReadEntity)];
-            if (TryDivide(region, entities))
+            if (TrySplit(region, entities))
                 return;
 
             foreach (var entity in entities)
@@ -141,15 +142,15 @@ internal sealed class RegionLoading(TickContext context, OwnedRegions regions, G
             return;
         }
 
-        region.Opening.LoadingTerrain = new GroundArrival(terrain, region.Id, load.Chunks);
+        region.Opening.LoadingTerrain = new TerrainLoad(terrain, region.Id, load.Chunks);
         region.Paging.PagedOut.AddRange(load.PagedOut.Groups);
         region.Transfers.AdoptLeavingDrops();
         if (load.IsNew)
             Seed(region, load.MadeParts);
     }
 
-    /// <summary>The database may be from a time when the region was divided, and its parts may hold more together than it can.</summary>
-    private bool TryDivide(OwnedRegion region, IReadOnlyCollection<EntityRecord> entities)
+    /// <summary>The database may be from a time when the region was split, and its parts may hold more together than it can.</summary>
+    private bool TrySplit(OwnedRegion region, IReadOnlyCollection<EntityRecord> entities)
     {
         if (!RegionEntities.AreTooMany(entities) || region.Id.Level == RegionId.LevelMax)
             return false;

@@ -22,7 +22,7 @@ internal sealed class RegionOpening
     public uint? LoadAtTick { get; set; }
 
     /// <summary>Loaded terrain edits that are still being applied.</summary>
-    public GroundArrival? LoadingTerrain { get; set; }
+    public TerrainLoad? LoadingTerrain { get; set; }
 
     /// <summary>The replica that the region is loading from. If the region is lost meanwhile, this is still its only state here.</summary>
     public Replica? LoadingReplica { get; set; }

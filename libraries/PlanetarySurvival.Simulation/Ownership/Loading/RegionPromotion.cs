@@ -13,7 +13,8 @@ using PlanetarySurvival.Simulation.Visibility;
 namespace PlanetarySurvival.Simulation.Ownership;
 
 /// <summary>Turns a replica, or a replayed journal, into the state of a region that this server now owns.</summary>
-internal sealed class RegionPromotion(TickContext context, PlayerRoster players, RegionLoading loading, ClientSessions sessions, HandOvers handOvers)
+internal sealed class RegionPromotion(
+    TickContext context, PlayerRoster players, RegionLoading loading, ClientSessions sessions, HandOvers handOvers)
 {
     /// <summary>
     /// A replica also holds decisions on transfers that were not yet on any disk. They are safe with the first entry of the new log, which counts only as part

@@ -46,7 +46,7 @@ internal readonly record struct HandOver(RegionId Region, ulong Epoch, ulong Num
 
     /// <summary>What the coordinators are expected to make of the region's entry. Until then, the new owner counts on no replica.</summary>
     public RegionView Next(RegionView view) =>
-        new(Region, Epoch + 1, To, ToIncarnation, view.Owner, view.OwnerIncarnation, BackupSynced: false, Open: true, Moving: false)
+        new(Region, Epoch + 1, To, ToIncarnation, view.Owner, view.OwnerIncarnation, IsReplicaSynced: false, Open: true, Moving: false)
         {
             IsProvisional = true,
         };

@@ -16,7 +16,8 @@ namespace PlanetarySurvival.Simulation.Ownership;
 /// The owner's side of a migration that does not stop play (rule L8). Once the target is ready, the owner closes its log after a tick, and sends the
 /// handover right behind the last entry. It waits for neither the target, a disk, the database nor Raft.
 /// </summary>
-internal sealed class MigrationSource(TickContext context, OwnedRegions regions, BackupProtocol replication, HandOvers handOvers, RegionHandOver handOver) : IFrameReceiver
+internal sealed class MigrationSource(
+    TickContext context, OwnedRegions regions, ReplicaProtocol replication, HandOvers handOvers, RegionHandOver handOver) : IFrameReceiver
 {
     /// <summary>The target repeats that it is ready. Without that it has stalled, or its lease has run out.</summary>
     private const uint ReadyTicks = 2 * MigrationTarget.TicksPerReady;
@@ -26,14 +27,14 @@ internal sealed class MigrationSource(TickContext context, OwnedRegions regions,
 
     /// <summary>Whether a region migrates this way. Any other move needs <see cref="RegionHandOver"/>.</summary>
     public static bool Applies(OwnedRegion region, TickContext context) =>
-        region is { View: { Moving: true, Backup: { } target }, Durability.HasInSyncReplica: true, Lifecycle.IsLogClosed: false } &&
+        region is { View: { Moving: true, Replica: { } target }, Durability.HasInSyncReplica: true, Lifecycle.IsLogClosed: false } &&
         context.StopPhase != StopPhase.Closing && context.IsLinked(target);
 
     public void Register(FrameRouter frames) => frames.On<SuccessorReady>(OnSuccessorReady);
 
     private void OnSuccessorReady(string from, in SuccessorReady ready)
     {
-        if (regions.Of(ready.Region) is { } region && region.Epoch == ready.Epoch && region.View.BackupIncarnation == context.Peers[from])
+        if (regions.Of(ready.Region) is { } region && region.Epoch == ready.Epoch && region.View.ReplicaIncarnation == context.Peers[from])
             region.Lifecycle.SuccessorReady = (IsTargetReady(region) ? region.Lifecycle.SuccessorReady!.Value.SinceTick : context.Tick, context.Tick);
     }
 
@@ -44,7 +45,7 @@ internal sealed class MigrationSource(TickContext context, OwnedRegions regions,
         {
             if (region.IsAuthoritative && Applies(region, context) && IsTargetReady(region) && region.Log.IsReplicaFollowing &&
                 handOver.MayMove(region) && !RegionHandOver.IsReplicaBeingNamed(region) &&
-                !(region.Lifecycle.IsWindingDown && region.Transfers.HasErrands) &&
+                !(region.Lifecycle.IsWindingDown && region.Transfers.HasRemoteActions) &&
                 (AreArrivalsDurable(region) || context.Tick - region.Lifecycle.SuccessorReady!.Value.SinceTick >= ArrivalTicksMax))
                 Migrate(region);
         }
@@ -57,7 +58,7 @@ internal sealed class MigrationSource(TickContext context, OwnedRegions regions,
         replication.FlushAwaited();
         RegionHandOver.Release(region, context, isSettled: false);
         var view = region.View;
-        var frame = new HandOver(region.Id, region.Epoch, region.Log.Number, view.BackupIncarnation, AreArrivalsDurable(region), view.Backup!);
+        var frame = new HandOver(region.Id, region.Epoch, region.Log.Number, view.ReplicaIncarnation, AreArrivalsDurable(region), view.Replica!);
         handOvers.Add(frame, context.Incarnation);
         foreach (var peer in context.Peers.Keys)
         {

@@ -16,8 +16,8 @@ namespace PlanetarySurvival.Simulation.Ownership;
 /// The target's side of a migration that does not stop play (rule L8). It obtains a reserved lease for the next epoch, waits for the region's clients to
 /// stand by, and tells the owner that it is ready. The lease counts only once the owner has handed the region over.
 /// </summary>
-internal sealed class MigrationTarget(TickContext context, OwnedRegions regions, BackupProtocol replication, ClientSessions sessions, HandOvers handOvers)
-    : IFrameReceiver
+internal sealed class MigrationTarget(
+    TickContext context, OwnedRegions regions, ReplicaProtocol replication, ClientSessions sessions, HandOvers handOvers) : IFrameReceiver
 {
     public const uint TicksPerReady = 9;
 
@@ -103,7 +103,8 @@ internal sealed class MigrationTarget(TickContext context, OwnedRegions regions,
     {
         foreach (var (id, incoming) in _incoming)
         {
-            if (context.Tick < incoming.NextReadyTick || context.Map.Region(id) is not { IsProvisional: false, Owner: { } owner } view || !IsReady(view, incoming))
+            if (context.Tick < incoming.NextReadyTick || context.Map.Region(id) is not { IsProvisional: false, Owner: { } owner } view ||
+                !IsReady(view, incoming))
                 continue;
 
             incoming.NextReadyTick = context.Tick + TicksPerReady;
@@ -114,7 +115,7 @@ internal sealed class MigrationTarget(TickContext context, OwnedRegions regions,
 
     private ulong? IncomingEpoch(RegionView view) =>
         view.IsProvisional && view.OwnerIncarnation == context.Incarnation ? view.Epoch
-        : view.Moving && view.BackupIncarnation == context.Incarnation ? view.Epoch + 1
+        : view.Moving && view.ReplicaIncarnation == context.Incarnation ? view.Epoch + 1
         : null;
 
     private void Use(in LeaseGrant lease)

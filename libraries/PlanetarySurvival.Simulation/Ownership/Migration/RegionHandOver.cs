@@ -13,9 +13,8 @@ using PlanetarySurvival.Simulation.Visibility;
 namespace PlanetarySurvival.Simulation.Ownership;
 
 /// <summary>
-/// Regions that are given up on purpose: one last entry in the log, and the release as soon as everything is safe elsewhere. What is to be divided or
-/// united is settled first: nobody is on the way out of it, and the database has all of it. Most migrations go through
-/// <see cref="MigrationSource"/> instead.
+/// Releases regions on purpose: it closes the log, and releases the lease once everything is durable elsewhere. Before a split or merge, a
+/// region has no open transfer and a complete checkpoint. Most migrations use <see cref="MigrationSource"/> instead.
 /// </summary>
 internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, SaveSchedule saves, DatabaseWatch database)
 {
@@ -36,11 +35,11 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
 
             if (context.StopPhase == StopPhase.Closing)
                 Close(region);
-            else if (region.View.Dividing)
+            else if (region.View.IsSplitting)
                 Settle(region.Id, isWhole: true);
-            else if (region.View.Uniting && region.Id == region.Id.Parent.Child(0))
+            else if (region.View.IsMerging && region.Id == region.Id.Parent.Child(0))
                 Settle(region.Id.Parent, isWhole: false);
-            else if (!region.View.Uniting)
+            else if (!region.View.IsMerging)
                 Move(region);
         }
     }
@@ -104,14 +103,16 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
             saves.Prepare(region);
     }
 
-    /// <summary>The next step of a region that is to be divided, or of all eight parts of one: they are sealed in one tick, and released in one.</summary>
+    /// <summary>
+    /// The next step of a split, or of a merge of eight parts. The parts close their logs in one tick, and are released in one.
+    /// </summary>
     private void Settle(RegionId id, bool isWhole)
     {
         _group.Clear();
         foreach (var region in regions)
         {
             if (region is { Lease.HasEnded: false, Lifecycle.IsLoaded: true } &&
-                (isWhole ? region.Id == id : region.Id.Parent == id && region.View.Uniting))
+                (isWhole ? region.Id == id : region.Id.Parent == id && region.View.IsMerging))
                 _group.Add(region);
         }
 
@@ -156,7 +157,7 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
 
     /// <summary>Whoever has the parts later could not answer for a transfer that names this region.</summary>
     private static bool CanBeSealed(OwnedRegion region) =>
-        region is { IsAuthoritative: true, Transfers: { Outgoing.Count: 0, QueuedDrops.Count: 0, Closing.Count: 0, OpenErrands: 0 } } &&
+        region is { IsAuthoritative: true, Transfers: { Outgoing.Count: 0, QueuedDrops.Count: 0, Closing.Count: 0, OpenRemoteActions: 0 } } &&
         region.Durability is { HasInSyncReplica: true, PendingSave: null, IsDatabaseSlow: false };
 
     private void SealWhole(OwnedRegion region)
@@ -196,13 +197,13 @@ internal sealed class RegionHandOver(TickContext context, OwnedRegions regions, 
         if (!isSettled)
         {
             context.Output.Requests.Add(new RegionHandedOver(
-                region.Id, region.Epoch, region.View.Backup, region.Players.Count, context.Tick - region.Lifecycle.LogClosedTick));
+                region.Id, region.Epoch, region.View.Replica, region.Players.Count, context.Tick - region.Lifecycle.LogClosedTick));
         }
     }
 
     public static void Seal(OwnedRegion region, RegionPhase phase = RegionPhase.Closed)
     {
-        BackupProtocol.LogStates(region, evenWithoutAnswers: true);
+        ReplicaProtocol.LogStates(region, evenWithoutAnswers: true);
         region.Entities.LogAllMotion();
         region.Lifecycle.Enter(phase);
     }

@@ -20,10 +20,10 @@ internal static class Checkpoints
     /// The region as it is now; null if the database has that. With <paramref name="allPlayers"/>, it includes the players that have not
     /// changed since the last checkpoint was taken, because that may never be committed.
     /// </summary>
-    public static SaveRegion? Take(OwnedRegion region, TickContext context, GroundLedger terrain, bool allPlayers)
+    public static SaveRegion? Take(OwnedRegion region, TickContext context, TerrainLedger terrain, bool allPlayers)
     {
         var (durability, unsaved, isRewrite) = (region.Durability, region.Unsaved, region.Dependencies.NeedsRewrite);
-        BackupProtocol.LogStates(region);
+        ReplicaProtocol.LogStates(region);
         var rows = PlayerRows(region, context, allPlayers || isRewrite);
         if (isRewrite)
             AddEverything(region, terrain, rows);
@@ -71,7 +71,7 @@ internal static class Checkpoints
     }
 
     // A player that has come back has a higher epoch, so the database calls the old row stale. If the player is here, that would disconnect it.
-    private static void AddEverything(OwnedRegion region, GroundLedger terrain, List<PlayerSave> rows)
+    private static void AddEverything(OwnedRegion region, TerrainLedger terrain, List<PlayerSave> rows)
     {
         var former = region.FormerPlayers.All.Select(player => Row(player.Last, online: false));
         rows.AddRange([.. former.ExceptBy(rows.Select(row => row.Player), row => row.Player)]);
@@ -107,10 +107,10 @@ internal static class Checkpoints
         };
     }
 
-    private static ChunkEdits Row(GroundLedger ground, ChunkId chunk)
+    private static ChunkEdits Row(TerrainLedger terrain, ChunkId chunk)
     {
-        var stamp = ground.StampOf(chunk);
-        return new ChunkEdits(chunk, stamp, stamp == 0 ? null : ground.Encode(chunk).ToArray());
+        var stamp = terrain.StampOf(chunk);
+        return new ChunkEdits(chunk, stamp, stamp == 0 ? null : terrain.Encode(chunk).ToArray());
     }
 
     private static EntitySave Row(OwnedRegion region, BodyId id)

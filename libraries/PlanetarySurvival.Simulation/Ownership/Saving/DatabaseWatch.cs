@@ -77,10 +77,10 @@ public enum DatabaseContact
     /// <summary>The server has only just started.</summary>
     Unknown,
 
-    /// <summary>It answered within the last four seconds.</summary>
+    /// <summary>The database has answered within the last four seconds.</summary>
     Reached,
 
-    /// <summary>It did not.</summary>
+    /// <summary>The database has been silent for longer.</summary>
     Lost,
 }
 

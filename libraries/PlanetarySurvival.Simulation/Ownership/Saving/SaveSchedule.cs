@@ -14,9 +14,9 @@ namespace PlanetarySurvival.Simulation.Ownership;
 
 /// <summary>
 /// When each region is written to the database: every few seconds, and at once when something waits for it. A save holds one
-/// region's state at one log number, and leaves only when that number is safe (rule T4). One is under way per region.
+/// region's state at one log number, and leaves only when that number is durable (rule T4). One is under way per region.
 /// </summary>
-internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players)
+internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players)
 {
     /// <summary>While replica and journal make writes durable, the database only has to be recent.</summary>
     private const uint TicksPerSave = 5 * ProtocolLimits.TickRate;
@@ -25,7 +25,7 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Gr
     private const uint TicksPerSaveAlone = ProtocolLimits.TickRate / 4;
 
     /// <summary>Edits and item drops wait no longer than a second, which limits what a forfeit loses.</summary>
-    private const uint TicksPerSaveOfGround = ProtocolLimits.TickRate;
+    private const uint TicksPerSaveOfEdits = ProtocolLimits.TickRate;
 
     /// <summary>So many edited chunks are written at once, so that no tick encodes far more.</summary>
     private const int UnsavedChunksMax = 64;
@@ -217,7 +217,7 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Gr
         var saves = region.Durability;
         var isHeld = saves is { HeldSinceTick: not null, SaveInFlight: null, WasSaveSent: true };
         return ((isHeld || !saves.WasSaveSent) && (save.Journal, save.Heir) != saves.WantedJournals) ||
-            (isHeld && region.Dependencies.IsAwaitedBeyondPending && context.Tick - saves.CheckpointTick >= TicksPerSaveOfGround);
+            (isHeld && region.Dependencies.IsAwaitedBeyondPending && context.Tick - saves.CheckpointTick >= TicksPerSaveOfEdits);
     }
 
     /// <summary>A checkpoint is never ahead of a replica that could be promoted, nor of a journal that it names: players could not resume from that.</summary>
@@ -249,7 +249,7 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Gr
         region.Unsaved.Chunks.Count >= UnsavedChunksMax || region.Durability.AreJournalsUnsaved ||
         (IsPlayerCheckpointAllowed(region) &&
             (region.Durability.IsSaveRequested || HasLeavingPlayer(region) || HasUnsavedParcels(region))) ||
-        ((HasUrgentChanges(region) || region.Dependencies.IsAwaited) && context.Tick - region.Durability.CheckpointTick >= TicksPerSaveOfGround) ||
+        ((HasUrgentChanges(region) || region.Dependencies.IsAwaited) && context.Tick - region.Durability.CheckpointTick >= TicksPerSaveOfEdits) ||
         (region.Durability.IsDurableWithoutDatabase ? context.Tick - region.Durability.CheckpointTick >= TicksPerSave
             : region.Durability.DatabaseNumber < region.Log.Number && context.Tick - region.Durability.CheckpointTick >= TicksPerSaveAlone);
 

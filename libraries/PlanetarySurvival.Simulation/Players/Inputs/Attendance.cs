@@ -29,7 +29,7 @@ internal sealed class Attendance
     /// <summary>Whether a push is pending, or may still be moving it.</summary>
     public bool IsKnockedBack => _slideStepsLeft > 0;
 
-    /// <summary>When it last moved, acted or spoke.</summary>
+    /// <summary>When the player last moved, acted or spoke.</summary>
     public uint ActiveTick { get; set; }
 
     public void NotePush() => _slideStepsLeft = SlideSteps;

@@ -15,7 +15,7 @@ internal struct Conduct
     /// <summary>Half a second that was advanced is forgotten after a minute.</summary>
     private const int AdvanceTicks = 60 * ProtocolLimits.TickRate;
 
-    /// <summary>Four advances are borne, or five seconds of nothing but bad packets.</summary>
+    /// <summary>The limit allows four advances, or five seconds of nothing but bad packets.</summary>
     private const int BorneTicks = 4 * AdvanceTicks;
 
     private const int PacketTicks = BorneTicks / (5 * ProtocolLimits.TickRate);

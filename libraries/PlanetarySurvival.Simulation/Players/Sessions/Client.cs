@@ -27,25 +27,25 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
 
     public string Name { get; } = name;
 
-    /// <summary>It came to stand by, with a ticket of another server.</summary>
+    /// <summary>The client came with a ticket for a standby connection.</summary>
     public bool Standby { get; } = standby;
 
-    /// <summary>It said that it lost a session; counted when it first gets its player, and forgotten then.</summary>
+    /// <summary>The client has lost a session. That is counted when it first gets its player.</summary>
     public bool Resumes { get; set; } = reason == ConnectReason.Resume;
 
     /// <summary>The player that it steers, or null while it stands by.</summary>
     public Player? Player { get; set; }
 
-    /// <summary>How far it is on its way in; null once that is told, and for those that stand by.</summary>
+    /// <summary>The progress of the login; null once that is reported, and for a standby connection.</summary>
     public JoinProgress? Join { get; set; }
 
     /// <summary>The request for its player's row; null once the player has been on this server, because the answer may be stale then.</summary>
     public LoadPlayer? Claim { get; set; }
 
-    /// <summary>Whether it was told that it belongs to this server, for the present authority.</summary>
+    /// <summary>Whether the client was told that it belongs to this server, for the present authority.</summary>
     public bool Welcomed { get; set; }
 
-    /// <summary>Whether it was told to wait.</summary>
+    /// <summary>Whether the client was told to wait.</summary>
     public bool ToldToWait { get; set; }
 
     /// <summary>Where its player went last; its inputs follow until it sends them there itself.</summary>
@@ -60,7 +60,7 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>Packets of inputs that it may send now.</summary>
     public int PacketsLeft { get; set; } = PacketsMax;
 
-    /// <summary>What the link to it bears.</summary>
+    /// <summary>The measured round trip, loss and bandwidth of the client's link.</summary>
     public ClientPath Path { get; private set; } = ClientPath.Unknown;
 
     /// <summary>About the longest round trip of the last seconds.</summary>

@@ -8,8 +8,9 @@ using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Players;
 
-/// <summary>Brings clients and players together: joins, stand-bys, take-overs, losses, farewells.</summary>
-internal sealed class ClientSessions(TickContext context, OwnedRegions regions, PlayerRoster players, Func<OwnedRegion, PlayerId, bool> isTransferring) : IFrameReceiver
+/// <summary>Brings clients and players together: logins, standby connections, reconnects, losses and logouts.</summary>
+internal sealed class ClientSessions(
+    TickContext context, OwnedRegions regions, PlayerRoster players, Func<OwnedRegion, PlayerId, bool> isTransferring) : IFrameReceiver
 {
     /// <summary>Ticks between looks at where else a client should stand by: half a second.</summary>
     private const uint TicksPerOffer = 45;
@@ -321,7 +322,7 @@ internal sealed class ClientSessions(TickContext context, OwnedRegions regions, 
         }
     }
 
-    /// <summary>The map changed: a new backup or a new neighbour is offered at once, since a move may follow soon.</summary>
+    /// <summary>The map changed: a new replica or a new neighbour is offered at once, since a move may follow soon.</summary>
     public void FollowMap()
     {
         foreach (var region in regions)
@@ -451,10 +452,10 @@ internal sealed class ClientSessions(TickContext context, OwnedRegions regions, 
         Offer(region, player, client);
     }
 
-    /// <summary>Offers the backup of the player's region, and the owners of those that it is near.</summary>
+    /// <summary>Offers the replica of the player's region, and the owners of those that it is near.</summary>
     private void Offer(OwnedRegion region, Player player, Client client)
     {
-        OfferServer(player, client, region.View.Backup);
+        OfferServer(player, client, region.View.Replica);
         var place = player.Place;
         foreach (var border in region.Borders)
         {

@@ -28,7 +28,7 @@ internal sealed class IsolatedLogins(TickContext context, PlayerRoster players)
             _refused[load.Player] = login with { Cell = load.Region };
     }
 
-    /// <summary>Those whose rows have been read, each with the smallest region around it.</summary>
+    /// <summary>The refused players whose rows have been read, each with the smallest region around it.</summary>
     public (PlayerId Player, RegionId Cell)[] Current()
     {
         if (_refused.Count == 0)

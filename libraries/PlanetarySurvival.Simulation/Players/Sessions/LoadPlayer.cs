@@ -9,18 +9,20 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulation.Players;
 
 /// <summary>
-/// Read and claim the player's record, if the region that it names is one of ours; answered with <see cref="PlayerLoad"/>. Only whoever acts for that region
-/// knows that nobody has the player.
+/// Read and claim the player's row, if it names one of this server's regions; answered with <see cref="PlayerLoad"/>. Only that region's
+/// owner knows that no server has the player.
 /// </summary>
 /// <param name="Connection">The client that waits.</param>
 /// <param name="Player">Who.</param>
 /// <param name="Session">Of the client.</param>
 /// <param name="Home">Where a player begins that has no record: the smallest region there.</param>
-/// <param name="Regions">Those that this process acts for, each with its epoch.</param>
+/// <param name="Regions">The regions that this process runs, each with its epoch.</param>
 public sealed record LoadPlayer(int Connection, PlayerId Player, ulong Session, RegionId Home, IReadOnlyDictionary<RegionId, ulong> Regions)
     : SimulationRequest
 {
-    /// <summary>Their last checkpoints. If the database has lost the one of the player's region, the row may be outdated (rule C2).</summary>
+    /// <summary>
+    /// The regions' last checkpoints. If the database has lost that of the player's region, the row may be outdated (rule C2).
+    /// </summary>
     public IReadOnlyList<LogPosition> Bases { get; init; } = [];
 
     /// <summary>The one of <see cref="Regions"/> that a row's region lies in; none if that is somebody else's.</summary>
@@ -40,16 +42,16 @@ public sealed record LoadPlayer(int Connection, PlayerId Player, ulong Session, 
 /// <param name="Epoch">The epoch at which the player goes on: one above its row's.</param>
 /// <param name="Region">The region that the player belongs to.</param>
 /// <param name="Place">Where the player was last; null for a new player.</param>
-/// <param name="Inventory">What it carries.</param>
-/// <param name="Progress">What it has learned.</param>
+/// <param name="Inventory">What the player carries.</param>
+/// <param name="Progress">What the player has learned.</param>
 public sealed record PlayerLoad(
     int Connection, PlayerId Player, ulong Session, LoadOutcome Outcome, ulong Epoch, RegionId Region, WorldPosition? Place, Inventory Inventory,
     Progress Progress = default)
 {
-    /// <summary>Its components, bag and mailbox cursor.</summary>
+    /// <summary>The player's components, bag and mailbox cursor.</summary>
     public PlayerExtension Extension { get; init; }
 
-    /// <summary>How it moves, if it is in the air.</summary>
+    /// <summary>How the player moves, if it is in the air.</summary>
     public Flight Flight { get; init; }
 }
 
@@ -59,7 +61,7 @@ public enum LoadOutcome
     /// <summary>The record is this server's now.</summary>
     Claimed,
 
-    /// <summary>Another process acts for the player's region, or nobody does.</summary>
+    /// <summary>Another process owns the player's region, or none does.</summary>
     Elsewhere,
 
     /// <summary>A newer session has the record.</summary>

@@ -24,7 +24,7 @@ public sealed record OfferStandby(int Connection, PlayerId Player, ulong Session
 /// <param name="ClaimTicks">From the connection to its player, whose row is read and claimed unless it is here already.</param>
 /// <param name="ShowTicks">From there until the client has a snapshot.</param>
 public sealed record PlayerJoined(
-    PlayerId Player, Guid Ticket, DateTimeOffset TicketIssued, RegionId Region, DenyReason Refused, uint ClaimTicks, uint ShowTicks) : Happening;
+    PlayerId Player, Guid Ticket, DateTimeOffset TicketIssued, RegionId Region, DenyReason Refused, uint ClaimTicks, uint ShowTicks) : SimulationEvent;
 
 /// <summary>An idle player was logged out, because others were waiting for a seat.</summary>
-public sealed record IdlePlayerLoggedOut(PlayerId Player) : Happening;
+public sealed record IdlePlayerLoggedOut(PlayerId Player) : SimulationEvent;

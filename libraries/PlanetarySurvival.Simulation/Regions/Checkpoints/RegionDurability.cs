@@ -33,7 +33,7 @@ internal sealed class RegionDurability(OwnedRegion region, TickContext context)
     public bool IsDurableWithoutDatabase => HasInSyncReplica && _log.JournalCounts && IsJournalNamed;
 
     /// <summary>Whether the map records the present replica as in sync.</summary>
-    public bool HasInSyncReplica => region.View.BackupSynced && _log.Backup == region.View.BackupIncarnation;
+    public bool HasInSyncReplica => region.View.IsReplicaSynced && _log.ReplicaIncarnation == region.View.ReplicaIncarnation;
 
     /// <summary>The replica is recorded as in sync, or that may be on its way to the map: neither acknowledgements nor checkpoints may overtake it.</summary>
     public bool MayBePromoted => HasInSyncReplica || _log.Replica is { IsSynced: true } || _log.NextReplica is { IsSynced: true };

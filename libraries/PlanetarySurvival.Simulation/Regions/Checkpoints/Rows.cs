@@ -9,26 +9,26 @@ namespace PlanetarySurvival.Simulation.Regions;
 /// <param name="Epoch">Of the authority over the player; a row with a higher one is not touched.</param>
 /// <param name="Session">The newest login.</param>
 /// <param name="Region">
-/// Where it belongs: the smallest region there can be, within the one that has the player. So the row says who has it however that is divided later.
+/// Where it belongs: the smallest region there can be, within the one that has the player. So the row says who has it however that is split later.
 /// </param>
-/// <param name="Place">Where it stands.</param>
-/// <param name="Inventory">What it carries.</param>
-/// <param name="Progress">What it has learned.</param>
+/// <param name="Place">Where the player stands.</param>
+/// <param name="Inventory">What the player carries.</param>
+/// <param name="Progress">What the player has learned.</param>
 /// <param name="Online">False once the player has left.</param>
 public readonly record struct PlayerSave(
     PlayerId Player, ulong Epoch, ulong Session, RegionId Region, WorldPosition Place, Inventory Inventory, Progress Progress, bool Online)
 {
-    /// <summary>Its components, bag and mailbox cursor.</summary>
+    /// <summary>The player's components, bag and mailbox cursor.</summary>
     public PlayerExtension Extension { get; init; }
 
-    /// <summary>How it moves, if it is in the air.</summary>
+    /// <summary>How the player moves, if it is in the air.</summary>
     public Flight Flight { get; init; }
 }
 
 /// <summary>An entity's row as it is written.</summary>
 /// <param name="Id">Which entity.</param>
-/// <param name="State">Its bytes; null if it is gone.</param>
-/// <param name="Cell">Where it belongs, as <see cref="PlayerSave"/> says it; none if it is gone.</param>
+/// <param name="State">The entity's bytes; null if it is gone.</param>
+/// <param name="Cell">Where the entity belongs, as <see cref="PlayerSave"/> says it; none if it is gone.</param>
 public readonly record struct EntitySave(ulong Id, byte[]? State, RegionId Cell)
 {
     /// <summary>Who dropped an item drop; none if that is not known. A structure's owner is in its state.</summary>
@@ -40,7 +40,7 @@ public readonly record struct EntitySave(ulong Id, byte[]? State, RegionId Cell)
 
 /// <summary>All edits of a chunk, as they are stored.</summary>
 /// <param name="Chunk">Which chunk.</param>
-/// <param name="Stamp">See <c>GroundLedger</c>.</param>
+/// <param name="Stamp">See <c>TerrainLedger</c>.</param>
 /// <param name="Delta">Bytes of its delta; null if there are none any more.</param>
 public readonly record struct ChunkEdits(ChunkId Chunk, ulong Stamp, byte[]? Delta);
 

@@ -24,7 +24,7 @@ public sealed record SaveRegion(RegionId Region, ulong Epoch, ulong Number, IRea
     /// <summary>Entities; those without a state are deleted.</summary>
     public IReadOnlyList<EntitySave> Entities { get; init; } = [];
 
-    /// <summary>Its open transfers.</summary>
+    /// <summary>The region's open transfers.</summary>
     public byte[] Transfers { get; init; } = [];
 
     /// <summary>The checkpoints that it holds the changes to (rule C2).</summary>
@@ -36,7 +36,7 @@ public sealed record SaveRegion(RegionId Region, ulong Epoch, ulong Number, IRea
     /// <summary>Needs that it has given up. The database is no consistent cut until it has these entries.</summary>
     public IReadOnlyList<LogPosition> Gaps { get; init; } = [];
 
-    /// <summary>It holds all item drops and structures and builds on nothing: other rows of them are deleted.</summary>
+    /// <summary>The checkpoint holds all item drops and structures and builds on nothing: other rows of them are deleted.</summary>
     public bool IsRewrite { get; init; }
 
     /// <summary>Where in the log it was taken.</summary>
@@ -80,7 +80,7 @@ public enum SaveOutcome
     /// <summary>The database did not take it; nothing was written.</summary>
     Failed,
 
-    /// <summary>It waits in the database for checkpoints of other regions, and any of their saves may commit it (rule C1).</summary>
+    /// <summary>The checkpoint waits in the database for those of other regions, and any of their saves may commit it (rule C1).</summary>
     Held,
 
     /// <summary>The database has lost a checkpoint that this one builds on; nothing was written (rule C2).</summary>

@@ -3,7 +3,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>
-/// Which chunks and entities of a region the database does not have as they are, and the number of the log entry that last changed each. The backup keeps
+/// Which chunks and entities of a region the database does not have as they are, and the number of the log entry that last changed each. The replica keeps
 /// the same account, so that whoever is promoted writes what is missing, and no more.
 /// </summary>
 internal sealed class UnsavedParts

@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Simulation.Regions;
 
-/// <summary>What an owner wrote of one region's log in one tick, as it stands in its journal. The entries are those that the backup is sent.</summary>
+/// <summary>What an owner wrote of one region's log in one tick, as it stands in its journal. The entries are those that the replica is sent.</summary>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Flags   1: a copy of everything begins with this record; 2: a copy is complete with its last entry

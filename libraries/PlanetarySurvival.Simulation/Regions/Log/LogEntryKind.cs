@@ -25,7 +25,7 @@ internal enum LogEntryKind : byte
     Sealed = 7,
 
     /// <summary>Edits of a chunk, all or a change.</summary>
-    Ground = 8,
+    Chunk = 8,
 
     /// <summary>An entity is there, or moved.</summary>
     Entity = 9,
@@ -36,10 +36,10 @@ internal enum LogEntryKind : byte
     /// <summary>The database holds everything up to a number.</summary>
     Saved = 11,
 
-    /// <summary>From here on the backup has everything.</summary>
+    /// <summary>From here on the replica has everything.</summary>
     Complete = 12,
 
-    /// <summary>The edits of a <c>ChunkGroup</c> are only in the database, until a <see cref="Ground"/> entry has them.</summary>
+    /// <summary>The edits of a <c>ChunkGroup</c> are only in the database, until a <see cref="Chunk"/> entry has them.</summary>
     PagedOut = 13,
 
     /// <summary>

@@ -3,18 +3,18 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>
-/// One ordered, numbered log of all that survives a region's owner (rule T0). It goes to the backup and into the owner's journal. Entries of a tick go
+/// One ordered, numbered log of all that survives a region's owner (rule T0). It goes to the replica and into the owner's journal. Entries of a tick go
 /// together, and are taken in together or not at all.
 /// </summary>
 /// <remarks>
-/// A backup that is new, or whose link broke, is sent everything anew: what there is, as entries like any others, entities and edited terrain a little in each
-/// tick. What happens meanwhile follows in its order, so that at the <see cref="LogEntryKind.Complete"/> entry the backup has the present state; until
+/// A replica that is new, or whose link broke, is sent everything anew: what there is, as entries like any others, entities and edited terrain a little in each
+/// tick. What happens meanwhile follows in its order, so that at the <see cref="LogEntryKind.Complete"/> entry the replica has the present state; until
 /// then it keeps the state that it had. The journal is begun in the same way, and again with each new file. Whoever needs no copy takes its entries like
 /// any others: they say what is so already.
 /// </remarks>
 internal sealed class RegionLog
 {
-    /// <summary>Bytes of entries that may wait for one flush; beyond it the backup is sent everything anew.</summary>
+    /// <summary>Bytes of entries that may wait for one flush; beyond it the replica is sent everything anew.</summary>
     private const int PendingBytesMax = 7 << 17;
 
     /// <summary>Bytes of entities, and of edited terrain, that a copy takes in one tick: 12 MB a second.</summary>
@@ -46,7 +46,7 @@ internal sealed class RegionLog
         CopyDue,
         Copying,
 
-        /// <summary>It takes each entry as it comes.</summary>
+        /// <summary>The journal takes each entry as it comes.</summary>
         Following,
     }
 
@@ -59,11 +59,11 @@ internal sealed class RegionLog
     /// <summary>The process that is to replace <see cref="Replica"/> once it is in sync (rule T8).</summary>
     public ReplicaStream? NextReplica { get; private set; }
 
-    /// <summary>Both, as far as they exist.</summary>
+    /// <summary>The streams to the replica and to the next one, as far as they exist.</summary>
     public List<ReplicaStream> Streams { get; } = new(2);
 
     /// <summary>The incarnation of <see cref="Replica"/>; default if none.</summary>
-    public Guid Backup => Replica?.Replica.Incarnation ?? default;
+    public Guid ReplicaIncarnation => Replica?.Replica.Incarnation ?? default;
 
     /// <summary>The replica has all entries up to this, and so has the next one if the map could name it as in sync.</summary>
     public ulong Acknowledged =>
@@ -129,8 +129,8 @@ internal sealed class RegionLog
     }
 
     /// <summary>
-    /// A new file begins, with everything; or the disk is there again. A copy that is under way goes on in the new file: one of much ground would never end
-    /// otherwise.
+    /// A new file begins, or the disk works again, so the journal needs a copy. One that is under way goes on in the new file: a copy of
+    /// much terrain would otherwise never end.
     /// </summary>
     public void WriteAll() => _journal = _journal == JournalState.Copying ? _journal : JournalState.CopyDue;
 
@@ -165,7 +165,7 @@ internal sealed class RegionLog
     {
         if (_pendingLength + sizeMax > PendingBytesMax)
         {
-            // Nobody takes them, or far too many at once: backup and journal get everything at the next flush instead.
+            // Nobody takes them, or far too many at once: replica and journal get everything at the next flush instead.
             (_pendingLength, _pendingCount, _copy) = (0, 0, null);
             Streams.ForEach(stream => stream.NeedsCopy = true);
             _journal = IsJournaled ? JournalState.CopyDue : JournalState.Off;
@@ -207,7 +207,7 @@ internal sealed class RegionLog
     public ulong Sealed() => End(Begin(LogEntryKind.Sealed).Length);
 
     /// <summary>
-    /// Hands this tick's entries to the output, and what backup and journal still need: they are new, or the backup said so or has not answered for a second.
+    /// Hands this tick's entries to the output, and what replica and journal still need: they are new, or the replica said so or has not answered for a second.
     /// </summary>
     /// <param name="region">Whose log this is.</param>
     /// <param name="beginCopy">Logs the first entries of a copy.</param>
@@ -281,7 +281,7 @@ internal sealed class RegionLog
         output.Send(stream.Replica.Server, frame, region.Lease.Deadline, entries);
     }
 
-    /// <summary>Into the journal, where it claims nothing: it may be written when permission is long over.</summary>
+    /// <summary>A journal record claims no authority, so it may be written long after the lease has expired.</summary>
     private void Write(OwnedRegion region, OutputBuffer output, bool begins, bool completes)
     {
         if (completes)

@@ -12,28 +12,28 @@ internal sealed class ReplicaStream(Heir replica)
 
     public Heir Replica { get; } = replica;
 
-    /// <summary>Its answer covers all entries up to this.</summary>
+    /// <summary>The replica's answer covers all entries up to this.</summary>
     public ulong Acknowledged { get; private set; }
 
-    /// <summary>It has answered for a complete copy.</summary>
+    /// <summary>The replica has answered for a complete copy.</summary>
     public bool IsSynced { get; private set; }
 
-    /// <summary>It also has what happened while that answer was on its way, so it may be reported as in sync.</summary>
+    /// <summary>The replica also has what happened while that answer was on its way, so it may be reported as in sync.</summary>
     public bool IsCaughtUp => IsSynced && Acknowledged >= _syncedFrom;
 
     /// <summary>Ticks for which it has owed an answer without giving one. Its first copy does not count.</summary>
     public uint UnansweredTicks { get; private set; }
 
-    /// <summary>Whether it was last told that it is the region's heir.</summary>
+    /// <summary>Whether the replica was last told that it is the region's heir.</summary>
     public bool ToldNamed { get; set; }
 
-    /// <summary>It is new, its link broke or it lost its place. What it has answered for, it still has.</summary>
+    /// <summary>The replica is new, its link broke or it lost its place. What it has answered for, it still has.</summary>
     public bool NeedsCopy { get; set; } = true;
 
     /// <summary>This tick's frame begins a copy.</summary>
     public bool BeginsCopy { get; private set; }
 
-    /// <param name="number">What it has answered for.</param>
+    /// <param name="number">What the replica has answered for.</param>
     /// <param name="newest">The log's last entry.</param>
     /// <param name="copyEnd">The last entry of the newest copy; null while one is under way.</param>
     public void Answered(ulong number, ulong newest, ulong? copyEnd)

@@ -39,7 +39,7 @@ internal sealed record JournalNote(ulong Epoch, ulong Number, string Server, Jou
         return speaker;
     }
 
-    /// <summary>The notes that speak for some part of a region: its own, and those of regions that had its space when it was divided otherwise.</summary>
+    /// <summary>The notes that speak for some part of a region: its own, and those of regions that had its space when it was split differently.</summary>
     public static Dictionary<RegionId, JournalNote> SpeakingFor(RegionId region, IReadOnlyDictionary<RegionId, JournalNote> notes) =>
         SharedSpace.CellsOf(region).Select(cell => Speaker(cell, notes)).Where(speaker => !speaker.IsNone).Distinct()
             .ToDictionary(speaker => speaker, speaker => notes[speaker]);

@@ -12,7 +12,7 @@ using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Replication;
 
-/// <summary>Makes a region of what its owner's journal has, as a backup makes one of the log that it is sent.</summary>
+/// <summary>Makes a region of what its owner's journal has, as a replica makes one of the log that it is sent.</summary>
 internal static class JournalReplay
 {
     /// <summary>The region at the end of the records, which begin with a copy of everything; null if they make none.</summary>

@@ -13,7 +13,7 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Replication;
 
-/// <summary>Read the edited ground and the entities of a region, once its fence is ours; answered with <see cref="RegionLoad"/>.</summary>
+/// <summary>Read the terrain edits and the entities of a region, once its fence is ours; answered with <see cref="RegionLoad"/>.</summary>
 public sealed record LoadRegion(RegionId Region, ulong Epoch) : SimulationRequest
 {
     /// <summary>If the region has more edited chunks than this, only their ids are read.</summary>
@@ -25,7 +25,7 @@ public sealed record LoadRegion(RegionId Region, ulong Epoch) : SimulationReques
 /// <param name="Epoch">The epoch that asked.</param>
 /// <param name="Outcome">As of a save: read, refused by the fence, or failed.</param>
 /// <param name="IsNew">Nothing of it was ever written, except of its <see cref="MadeParts"/>.</param>
-/// <param name="Chunks">Its edited chunks.</param>
+/// <param name="Chunks">The region's edited chunks.</param>
 /// <param name="Entities">Rows of its item drops and structures.</param>
 public sealed record RegionLoad(
     RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<EntitySave> Entities)
@@ -36,7 +36,7 @@ public sealed record RegionLoad(
     /// <summary>The edited chunks that were not read, because there are more than <see cref="LoadRegion.ChunksMax"/>.</summary>
     internal ChunkSet PagedOut { get; init; } = new();
 
-    /// <summary>What the rows say of themselves: those of this region, and of the regions that had its space when it was divided otherwise.</summary>
+    /// <summary>What the rows say of themselves: those of this region, and of the regions that had its space when it was split differently.</summary>
     internal IReadOnlyDictionary<RegionId, JournalNote> Notes { get; init; } = new Dictionary<RegionId, JournalNote>();
 
     /// <summary>The region as a former owner's journal has it, which is newer than the rows; null if the rows are what it opens with.</summary>

@@ -24,7 +24,7 @@ internal sealed class RecoveryPlan(RegionLoad rows, Planet planet)
     /// <summary>The journals that were replayed.</summary>
     public List<(JournalRead Read, Replica State)> Used { get; } = [];
 
-    /// <summary>There is a checkpoint for each region that last had a part of this space: several if it was divided.</summary>
+    /// <summary>There is a checkpoint for each region that last had a part of this space: several if it was split.</summary>
     public IEnumerable<JournalRead> Reads()
     {
         foreach (var (region, note) in rows.Notes.Where(note => note.Value.Use != JournalUse.None))
@@ -77,7 +77,7 @@ internal sealed class RecoveryPlan(RegionLoad rows, Planet planet)
         }
     }
 
-    // A divided region has up to 64 journals. A server that did not answer once would cost a time-out for each.
+    // A split region has up to 64 journals. A server that did not answer once would cost a time-out for each.
     private bool IsWorthAsking(JournalRead read)
     {
         if (_asked.Exists(earlier => earlier.Server == read.Server && earlier.Problem?.Reason == ClosureReason.JournalUnavailable))

@@ -22,7 +22,9 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Delivers messages exactly once (rule G2). Within a region, a message's removal and its effects share a log frame. To another region it
 /// goes as a transfer, whose target runs the handlers or takes the message over. One that cannot take effect stays, and is tried again.
 /// </summary>
-internal sealed class Messages(TickContext context, OwnedRegions regions, PlayerRoster players, MessageRoutes routes, PlaceEffects places, StructureEffects structures) : ICargoHandler
+internal sealed class Messages(
+    TickContext context, OwnedRegions regions, PlayerRoster players, MessageRoutes routes, PlaceEffects places, StructureEffects structures)
+    : ICargoHandler
 {
     /// <summary>Messages that are delivered at once after one handler. Further ones wait a tick, so that answers cannot hang it.</summary>
     private const int ChainMax = 64;

@@ -24,7 +24,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Digs, fills and teleports entities for the game. These cannot be rolled back with a handler, or concern other regions, so the handler
 /// only leaves a durable message, which takes effect here. An edit goes from one region that it touches to the next.
 /// </summary>
-internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, GroundEdits edits, OpenGround ground)
+internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, TerrainTools edits, OpenGround ground)
 {
     /// <summary>Further ones wait, so that a chain of explosions makes no long tick.</summary>
     private const int EditsPerTickMax = 4;
@@ -57,7 +57,7 @@ internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, Gr
 
     // The brush also changes the voxels next to the ball.
     private static WorldPosition Corner(in PlaceOrder order, int index) =>
-        Surroundings.Corner(order.Place, order.Size / GroundEdits.SizesPerMetre + 1, index);
+        Surroundings.Corner(order.Place, order.Size / TerrainTools.SizesPerMetre + 1, index);
 
     private static int CornersIn(in PlaceOrder order, RegionId region)
     {
@@ -120,7 +120,7 @@ internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, Gr
     private ActionRefusal EditPart(
         OwnedRegion region, in Message message, in PlaceOrder order, Transaction transaction, ref GameEffects effects)
     {
-        if ((int)order.Material >= Inventory.MaterialCount || !GroundEdits.TryBall(order.Place, order.Size, out var ball))
+        if ((int)order.Material >= Inventory.MaterialCount || !TerrainTools.TryBall(order.Place, order.Size, out var ball))
             return ActionRefusal.Impossible;
 
         var isFill = message.Purpose == MessagePurpose.Fill;
@@ -130,7 +130,7 @@ internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, Gr
             By = order.By,
             IsByRule = true,
             Place = order.Place,
-            RadiusMetres = order.Size / GroundEdits.SizesPerMetre,
+            RadiusMetres = order.Size / TerrainTools.SizesPerMetre,
             Item = isFill ? context.Content.FindItem(order.Material)?.Name : null,
         });
         var supply = new MaterialAmounts();

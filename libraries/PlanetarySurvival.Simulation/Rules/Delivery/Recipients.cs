@@ -19,7 +19,8 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Lets a message take effect in a region: it runs the handlers, or has an order carried out.</summary>
-internal sealed class Recipients(TickContext context, PlayerRoster players, Transaction transaction, PlaceEffects places, StructureEffects structures)
+internal sealed class Recipients(
+    TickContext context, PlayerRoster players, Transaction transaction, PlaceEffects places, StructureEffects structures)
 {
     /// <summary>A recipient may move a little while the message is on its way.</summary>
     public const int RangeMetres = GameContext.RangeMetresMax + 10;

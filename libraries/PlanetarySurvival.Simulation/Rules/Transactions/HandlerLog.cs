@@ -85,7 +85,7 @@ internal sealed class HandlerLog(TickContext context)
 /// <param name="Handler">Its name.</param>
 /// <param name="Entity">What it ran on.</param>
 /// <param name="Cause">What it threw.</param>
-public sealed record HandlerFailed(string Handler, EntityId Entity, Exception Cause) : Happening
+public sealed record HandlerFailed(string Handler, EntityId Entity, Exception Cause) : SimulationEvent
 {
     /// <summary>Whether a failure of this handler was reported in the last ten seconds, so that this one only needs counting.</summary>
     public bool IsRepeat { get; init; }
@@ -95,4 +95,4 @@ public sealed record HandlerFailed(string Handler, EntityId Entity, Exception Ca
 /// <param name="Handler">Its name.</param>
 /// <param name="Entity">What it ran on.</param>
 /// <param name="Text">One line, without control characters.</param>
-public sealed record HandlerLogged(string Handler, EntityId Entity, string Text) : Happening;
+public sealed record HandlerLogged(string Handler, EntityId Entity, string Text) : SimulationEvent;

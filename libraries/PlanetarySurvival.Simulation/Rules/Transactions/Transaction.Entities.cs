@@ -90,7 +90,8 @@ internal sealed partial class Transaction
             Send(Order(MessagePurpose.Move, _self, new PlaceOrder(place).Write(stackalloc byte[PlaceOrder.Bytes]), default), "a teleport");
     }
 
-    public override void Respawn() => _motion.Destination = new Teleport(0, context.Options.SpawnPlace(context.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
+    public override void Respawn() =>
+        _motion.Destination = new Teleport(0, context.Options.SpawnPlace(context.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
 
     public override void Jump() => _entity = _entity with { Gait = Walker(nameof(Jump)) with { Jumps = true } };
 

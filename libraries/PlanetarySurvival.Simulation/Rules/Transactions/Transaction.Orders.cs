@@ -50,7 +50,7 @@ internal sealed partial class Transaction
     private protected override void Edit(WorldPosition place, double radiusMetres, Material? material, PlayerId by, Reply reply)
     {
         CountRange(place.DistanceMetres(_self.Place));
-        var size = Math.Round(radiusMetres * GroundEdits.SizesPerMetre);
+        var size = Math.Round(radiusMetres * TerrainTools.SizesPerMetre);
         if (size is not (>= PlayerAction.RadiusMin and <= PlayerAction.RadiusMax))
             throw Exceeded($"edits the terrain within {radiusMetres:0.##} m: the limits are 0.5 and 2 m");
         if ((int?)material >= Inventory.MaterialCount)

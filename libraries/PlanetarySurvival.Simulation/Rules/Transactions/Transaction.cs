@@ -24,8 +24,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// they become durable together. One object serves all handlers in turn.
 /// </summary>
 internal sealed partial class Transaction(
-    TickContext context, OwnedRegions regions, GroundLedger terrain, SolidStructures solids, PlayerRoster players, GameDefinition game, Surroundings surroundings, Access access, StructureContents contents,
-    KnownStructures structures, IReadOnlySet<string> handlersOff)
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, PlayerRoster players, GameDefinition game,
+    Surroundings surroundings, Access access, StructureContents contents, KnownStructures structures, IReadOnlySet<string> handlersOff)
     : GameContext(game)
 {
     /// <summary>For a transaction that only moves items or upgrades components.</summary>

@@ -27,7 +27,7 @@ internal readonly record struct Trigger
     /// <summary>Of an action.</summary>
     public Hand Hand { get; init; }
 
-    /// <summary>Whether it is one of the game's actions.</summary>
+    /// <summary>Whether the handler runs for one of the game's actions.</summary>
     public bool IsAction { get; init; }
 
     /// <summary>Whether the player reaches the target only where it saw it, which counts for nothing but a grab.</summary>

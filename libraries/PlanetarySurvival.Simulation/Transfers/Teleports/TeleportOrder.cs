@@ -27,7 +27,7 @@ public sealed record FinishTeleport(PlayerId Player, ulong Id) : SimulationReque
 }
 
 /// <summary>A teleport did not reach its destination in time.</summary>
-public sealed record TeleportGivenUp(PlayerId Player, WorldPosition Destination) : Happening;
+public sealed record TeleportGivenUp(PlayerId Player, WorldPosition Destination) : SimulationEvent;
 
 /// <summary>The game's part in teleports.</summary>
 internal interface ITeleportRules

@@ -24,7 +24,7 @@ internal sealed class Scene
     /// <summary>A client sees entities within 150 m.</summary>
     public const long ViewSteps = 150 * GridPlace.StepsPerMetre;
 
-    /// <summary>It forgets them a little beyond that.</summary>
+    /// <summary>A client forgets entities a little beyond that.</summary>
     public const long ForgetSteps = 165 * GridPlace.StepsPerMetre;
 
     /// <summary>The most ticks between two snapshots to a client.</summary>

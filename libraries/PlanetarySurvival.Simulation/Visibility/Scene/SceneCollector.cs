@@ -16,7 +16,8 @@ namespace PlanetarySurvival.Simulation.Visibility;
 /// Fills the <see cref="Scene"/> with all that a client may see in this tick. Most ticks skip the bodies at rest, which the scene keeps.
 /// A tick visits them too if one of them may have changed or gone, or while a body is known from two regions.
 /// </summary>
-internal sealed class SceneCollector(TickContext context, OwnedRegions regions, PlayerRoster players, GhostExchange ghosts, EntityCopies copies, Vicinity vicinity)
+internal sealed class SceneCollector(
+    TickContext context, OwnedRegions regions, PlayerRoster players, GhostExchange ghosts, EntityCopies copies, Vicinity vicinity)
 {
     private readonly byte[] _visible = new byte[ComponentBlock.PlayerBytesMax];
 

@@ -14,7 +14,7 @@ internal struct SceneEntity
 {
     private const uint RestTicks = 16;
 
-    /// <summary>Where it is, or was last.</summary>
+    /// <summary>Where the entity is, or was last.</summary>
     public GridPlace Place;
 
     /// <summary>Counts the entities that had this row.</summary>
@@ -46,10 +46,10 @@ internal struct SceneEntity
     /// <summary>Whether nothing of it has changed for a while.</summary>
     public readonly bool IsAtRest => Tick - ChangedTick >= RestTicks;
 
-    /// <summary>Whether it has changed within the ticks that are kept. Otherwise the scene holds only its present state.</summary>
+    /// <summary>Whether the entity has changed within the ticks that are kept. Otherwise the scene holds only its present state.</summary>
     public bool HasHistory;
 
-    /// <summary>Whether it stays without being shown again; see <see cref="Scene.TryKeep"/>.</summary>
+    /// <summary>Whether the entity stays without being shown again; see <see cref="Scene.TryKeep"/>.</summary>
     public bool IsKept;
 }
 

@@ -11,8 +11,8 @@ using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Replication;
 
-/// <summary>Keeps every region of ours at its backup, and regions of others here as theirs.</summary>
-internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, GroundLedger terrain) : IFrameReceiver
+/// <summary>Sends the log of each own region to its replica, and keeps the replicas of other servers' regions.</summary>
+internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions, TerrainLedger terrain) : IFrameReceiver
 {
     /// <summary>A heartbeat's reply arrives within 2.7 s or never.</summary>
     private const uint MapAgeTicksMax = 3 * ProtocolLimits.TickRate;
@@ -44,7 +44,7 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
     private readonly Dictionary<RegionId, (string Peer, ulong Epoch, ulong Number)> _delayed = [];
 
     /// <summary>
-    /// A region that this server is the backup of is about to lose its owner: it was sealed for its move, or no link leads to its owner any more.
+    /// A region that this server replicates is about to lose its owner: its log was closed for a migration, or the link is down.
     /// </summary>
     public bool ExpectsPromotion
     {
@@ -109,11 +109,11 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
 
     // The owner may seal the log before the next replica has heard that it was named.
     private bool Expects(RegionId id, Replica replica) =>
-        context.Map.Region(id) is { Owner: { } owner } view && view.BackupIncarnation == context.Incarnation
+        context.Map.Region(id) is { Owner: { } owner } view && view.ReplicaIncarnation == context.Incarnation
             ? replica.Sealed || context.Peers.GetValueOrDefault(owner) != view.OwnerIncarnation
             : replica.Sealed && IsNextReplica(id);
 
-    /// <summary>Sends each region's log to the backup that the map names, as soon as the link to that very process is up.</summary>
+    /// <summary>Sends each region's log to the replica that the map names, as soon as the link to that very process is up.</summary>
     public void FollowMap()
     {
         foreach (var region in regions)
@@ -122,7 +122,7 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
         _owners.Clear();
         foreach (var view in context.Map.Regions)
         {
-            if (view.Owner is not null && view.BackupIncarnation == context.Incarnation)
+            if (view.Owner is not null && view.ReplicaIncarnation == context.Incarnation)
                 _owners.Add((view.Owner, view.OwnerIncarnation));
         }
 
@@ -135,7 +135,7 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
 
         foreach (var (id, replica) in _growing.ToArray())
         {
-            if (!IsAheadOfMap(replica) && context.Map.Region(id)?.BackupIncarnation != context.Incarnation && !IsNextReplica(id))
+            if (!IsAheadOfMap(replica) && context.Map.Region(id)?.ReplicaIncarnation != context.Incarnation && !IsNextReplica(id))
                 _growing.Remove(id);
         }
 
@@ -146,7 +146,7 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
         }
     }
 
-    /// <summary>Where regions were divided or united, what is kept of the former ones becomes what there is of the new ones.</summary>
+    /// <summary>After a split or merge, the replicas of the former regions become those of the new ones.</summary>
     public void ReshapeReplicas()
     {
         foreach (var id in _replicas.Keys.Where(id => context.Map.Region(id) is null).ToArray())
@@ -273,7 +273,7 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
 
     private void Flush(OwnedRegion region, int backlogMax, ref int entityRoom)
     {
-        // Without permission nothing may leave, and what did not leave must not count as sent. Nor may a region that is not all here yet be taken for whole.
+        // Without a lease nothing may be sent, or count as sent. A region that is still loading must not be copied as if it were complete.
         if (region.Lease.HasEnded || !region.Lifecycle.IsLoaded || context.Now >= region.Lease.Deadline.Microseconds)
             return;
 
@@ -377,7 +377,7 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
         if (_replicas.GetValueOrDefault(view.Region)?.Epoch >= epoch)
             return;
 
-        var isNext = view.Epoch == epoch + 1 && view.BackupSynced && view.BackupIncarnation == context.Incarnation;
+        var isNext = view.Epoch == epoch + 1 && view.IsReplicaSynced && view.ReplicaIncarnation == context.Incarnation;
         if (isNext || (view.OwnerIncarnation == context.Incarnation && view.Epoch - epoch is 1 or 2))
             Keep(Replica.Of(view.Region, settled, context.Planet));
     }
@@ -387,7 +387,7 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
         epoch < replica.Epoch;
 
     private bool IsOurs(RegionView? view) =>
-        view is not null && (view.BackupIncarnation == context.Incarnation || view.OwnerIncarnation == context.Incarnation);
+        view is not null && (view.ReplicaIncarnation == context.Incarnation || view.OwnerIncarnation == context.Incarnation);
 
     /// <summary>
     /// The owner may have a newer map that names this server as its replica, and rely on its acknowledgements. Keeping an outdated copy is safe: the leader
@@ -396,16 +396,17 @@ internal sealed class BackupProtocol(TickContext context, OwnedRegions regions, 
     private bool MayBeNamedSoon(Replica replica) =>
         context.Tick - replica.HeardTick < MapAgeTicksMax && context.Map.Region(replica.Region)?.Epoch <= replica.Epoch;
 
-    private bool IsNextReplica(RegionId id) => context.Map.Region(id) is { } view && context.Map.Advice.ChangeOf(view)?.Next?.Incarnation == context.Incarnation;
+    private bool IsNextReplica(RegionId id) =>
+        context.Map.Region(id) is { } view && context.Map.Advice.ChangeOf(view)?.Next?.Incarnation == context.Incarnation;
 
     private void FollowMap(OwnedRegion region)
     {
         var (view, log) = (region.View, region.Log);
-        var replica = Running(view.Backup is { } name ? new Heir(name, view.BackupIncarnation) : null);
+        var replica = Running(view.Replica is { } name ? new Heir(name, view.ReplicaIncarnation) : null);
 
         // One that is recorded as synced would be promoted, so it counts whether or not it can be reached: nothing is safe before it answers.
         if (log.Replica?.Replica != replica)
-            log.SendTo(view.BackupSynced || IsLinked(replica) ? replica : null);
+            log.SendTo(view.IsReplicaSynced || IsLinked(replica) ? replica : null);
 
         // The same holds for the next one, until the leader says that it will not name it (rule T8).
         region.ReplicaChange = context.Map.Advice.ChangeOf(view);

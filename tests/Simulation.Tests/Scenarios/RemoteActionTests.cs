@@ -9,7 +9,7 @@ using PlanetarySurvival.Simulation.Players;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Players who stand in one region and dig, fill and take in the next.</summary>
-public class ErrandsTests
+public class RemoteActionTests
 {
     [Theory]
     [InlineData(1)]

@@ -10,10 +10,10 @@ using PlanetarySurvival.Simulation.Visibility;
 namespace PlanetarySurvival.Simulation.Streaming;
 
 /// <summary>
-/// Sends the terrain edits in border zones to the neighbours (see <see cref="GroundCopies"/>). A new neighbour gets a list of the edited chunks, then those
+/// Sends the terrain edits in border zones to the neighbours (see <see cref="TerrainCopies"/>). A new neighbour gets a list of the edited chunks, then those
 /// that are in memory, some in each tick; changes follow as they are made. It asks for paged-out chunks when it needs them.
 /// </summary>
-internal sealed class GroundFeeds(TickContext context, OwnedRegions regions, GroundLedger terrain) : IFrameReceiver
+internal sealed class TerrainFeeds(TickContext context, OwnedRegions regions, TerrainLedger terrain) : IFrameReceiver
 {
     public const int NearMetres = RegionId.BorderZoneMetres + ChunkId.EdgeMetres;
 
@@ -89,12 +89,12 @@ internal sealed class GroundFeeds(TickContext context, OwnedRegions regions, Gro
         }
     }
 
-    /// <summary>An edit was made in a region of ours.</summary>
+    /// <summary>An edit was made in a region of this server.</summary>
     public void Changed(OwnedRegion region, ChunkId chunk, ulong before, ReadOnlySpan<byte> change)
     {
         foreach (var border in region.Borders)
         {
-            // Whoever has not been told of the region yet, or waits for the chunk, gets it as it is then.
+            // A neighbour that has no list yet, or waits for this chunk, gets the whole chunk later.
             var feed = _feeds[(border.Peer, region)];
             if (context.Peers.ContainsKey(border.Peer) && feed.IsListed && border.IsWithin(NearMetres, Middle(chunk)) && !feed.IsDue(chunk))
                 Send(border.Peer, region, chunk, before, change);

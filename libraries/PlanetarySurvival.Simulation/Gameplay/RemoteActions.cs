@@ -22,21 +22,22 @@ using PlanetarySurvival.World.Edits;
 namespace PlanetarySurvival.Simulation.Gameplay;
 
 /// <summary>
-/// What players do beyond a face with their hands: the owner there does it. Material crosses only as item drops, by the transfer rules, so that it is never
-/// lost and never there twice: what was dug or taken comes into the player's hands as item drops, and what is filled goes there as one. If nobody can take an
-/// item drop, it lies where it came from. Who is to trade beyond a face is called over.
+/// Actions beyond a region boundary, which the other region carries out. Material crosses only as item drops, in transfers, so it is never
+/// lost or doubled: what was dug or taken comes to the player that way, and the material of a fill goes there. An item drop that nobody can
+/// take stays where it came from. A trade calls the other player over.
 /// </summary>
-internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerRoster players, GroundEdits edits, GameStage game) : IFrameReceiver, ICargoHandler
+internal sealed class RemoteActions(TickContext context, OwnedRegions regions, PlayerRoster players, TerrainTools edits, GameStage game)
+    : IFrameReceiver, ICargoHandler
 {
-    /// <summary>Errands that are not answered; more are refused.</summary>
+    /// <summary>The most remote actions that await their answers. Further ones are refused.</summary>
     private const int OpenMax = 4096;
 
-    /// <summary>A client waits for three seconds, and then knows that it does not know.</summary>
+    /// <summary>Less than the three seconds after which a client reports an unknown outcome.</summary>
     private const uint OpenTicksMax = 5 * ProtocolLimits.TickRate / 2;
 
     private const double VoxelMetres = ChunkId.VoxelUnits / (double)WorldPosition.UnitsPerMetre;
 
-    private readonly List<Errand> _open = [];
+    private readonly List<RemoteAction> _open = [];
 
     /// <summary>Tells the simulator of each input whose action went to another region, which never said what came of it.</summary>
     public Action<PlayerId, uint>? OutcomeUnknown { get; set; }
@@ -62,7 +63,7 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
 
         // The player's state is the next entry of the log: with it the input is safe that asks.
         var region = player.Region;
-        var errand = new Errand(player, target, action, place) { Number = region.Log.Number + 1, UntilTick = context.Tick + OpenTicksMax };
+        var remote = new RemoteAction(player, target, action, place) { Number = region.Log.Number + 1, UntilTick = context.Tick + OpenTicksMax };
         if (action.Kind == PlayerActionKind.Fill)
         {
             var units = Math.Min(player.Inventory[action.Item.Number], UnitsOf(action.Size));
@@ -72,13 +73,13 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
                 return ActionRefusal.Full;
 
             player.Inventory[action.Item.Number] -= units;
-            var fill = new TransferPayload.Fill(player.Id, errand.Sequence, action.Size, place, action.Hand);
+            var fill = new TransferPayload.Fill(player.Id, remote.Sequence, action.Size, place, action.Hand);
             region.Transfers.Send((action.Item, units), Above(player.Place), target, fill);
-            (errand.IsSent, errand.Awaited) = (true, 1);
+            (remote.IsSent, remote.Awaited) = (true, 1);
         }
 
-        _open.Add(errand);
-        region.Transfers.OpenErrands++;
+        _open.Add(remote);
+        region.Transfers.OpenRemoteActions++;
         return ActionRefusal.None;
     }
 
@@ -87,14 +88,14 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
     {
         for (var i = _open.Count - 1; i >= 0; i--)
         {
-            var errand = _open[i];
-            var isLate = context.Tick >= errand.UntilTick;
-            if (!errand.IsSent && (isLate || errand.Region.Lease.HasEnded))
-                Close(errand, new ActionAnswer(errand.Sequence, isLate ? ActionRefusal.Unreachable : ActionRefusal.TooSoon, 0, 0, default));
-            else if (isLate || (errand.Answer is not null && errand.Region.Lease.HasEnded))
-                Close(errand, errand.Answer);
-            else if (!errand.IsSent && errand.Region.IsAuthoritative && errand.Region.Durability.DurableNumber >= errand.Number)
-                Send(errand);
+            var remote = _open[i];
+            var isLate = context.Tick >= remote.UntilTick;
+            if (!remote.IsSent && (isLate || remote.Region.Lease.HasEnded))
+                Close(remote, new ActionAnswer(remote.Sequence, isLate ? ActionRefusal.Unreachable : ActionRefusal.TooSoon, 0, 0, default));
+            else if (isLate || (remote.Answer is not null && remote.Region.Lease.HasEnded))
+                Close(remote, remote.Answer);
+            else if (!remote.IsSent && remote.Region.IsAuthoritative && remote.Region.Durability.DurableNumber >= remote.Number)
+                Send(remote);
         }
     }
 
@@ -123,33 +124,33 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
             region.Entities.Remove(drop.Body.Id);
 
         // Without an answer it was never sent.
-        if (Find(order.Player, order.Sequence) is { } errand)
-            Close(errand, errand.Answer ?? new ActionAnswer(errand.Sequence, ActionRefusal.Unreachable, 0, 0, default));
+        if (Find(order.Player, order.Sequence) is { } remote)
+            Close(remote, remote.Answer ?? new ActionAnswer(remote.Sequence, ActionRefusal.Unreachable, 0, 0, default));
         return isBack;
     }
 
-    private Errand? Find(PlayerId player, uint sequence)
+    private RemoteAction? Find(PlayerId player, uint sequence)
     {
-        foreach (var errand in _open)
+        foreach (var remote in _open)
         {
-            if (errand.Player == player && errand.Sequence == sequence)
-                return errand;
+            if (remote.Player == player && remote.Sequence == sequence)
+                return remote;
         }
 
         return null;
     }
 
-    private void Send(Errand errand)
+    private void Send(RemoteAction remote)
     {
-        errand.IsSent = true;
-        if (context.Map.Region(errand.Target) is not { Open: true, Owner: { } owner } || !context.IsLinked(owner))
+        remote.IsSent = true;
+        if (context.Map.Region(remote.Target) is not { Open: true, Owner: { } owner } || !context.IsLinked(owner))
         {
-            End(errand, new ActionAnswer(errand.Sequence, ActionRefusal.Unreachable, 0, 0, default));
+            End(remote, new ActionAnswer(remote.Sequence, ActionRefusal.Unreachable, 0, 0, default));
             return;
         }
 
         var request = new RemoteActionRequest(
-            errand.Region.Id, errand.Region.Epoch, errand.Target, errand.Player, errand.PlayerEpoch, errand.Sequence, errand.Action, errand.Place);
+            remote.Region.Id, remote.Region.Epoch, remote.Target, remote.Player, remote.PlayerEpoch, remote.Sequence, remote.Action, remote.Place);
         if (owner == context.Server)
             OnRequest(owner, request);
         else
@@ -192,7 +193,7 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
         return (new ActionAnswer(order.Sequence, ActionRefusal.None, id.Value, 0, gained.Inventory) { GainedBag = gained.Bag }, 1);
     }
 
-    /// <summary>Somebody over there wants to trade with a player of ours, who is to go there.</summary>
+    /// <summary>A player in another region wants to trade, so this region's player is transferred there.</summary>
     private ActionAnswer Call(OwnedRegion region, RegionId source, PlayerId id, uint sequence)
     {
         var player = players.Find(id);
@@ -206,7 +207,7 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
         OwnedRegion region, RegionId source, in PlayerAction action, WorldPosition place, TransferPayload.Items order)
     {
         var (amounts, unearned) = (new MaterialAmounts(), 0L);
-        var refusal = action.Kind != PlayerActionKind.Dig || !region.Id.Contains(place) || !GroundEdits.TryBall(place, action.Size, out var ball)
+        var refusal = action.Kind != PlayerActionKind.Dig || !region.Id.Contains(place) || !TerrainTools.TryBall(place, action.Size, out var ball)
             ? ActionRefusal.Impossible
             : IsCrowded(region) ? ActionRefusal.Full : edits.Dig(region, ball, ref amounts, out unearned);
         return (new ActionAnswer(order.Sequence, refusal, 0, 0, Gained(amounts)), Send(region, amounts, place, source, order, unearned));
@@ -270,51 +271,51 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
 
     private void OnAnswer(string from, in RemoteActionAnswer frame)
     {
-        if (Find(frame.Player, frame.Answer.Sequence) is not { Answer: null } errand)
+        if (Find(frame.Player, frame.Answer.Sequence) is not { Answer: null } remote)
             return;
 
-        errand.Drops = frame.Drops;
-        errand.Awaited += errand.Drops;
-        End(errand, frame.Answer);
+        remote.Drops = frame.Drops;
+        remote.Awaited += remote.Drops;
+        End(remote, frame.Answer);
     }
 
     private void CountDown(TransferPayload.Items order)
     {
-        if (Find(order.Player, order.Sequence) is not { } errand)
+        if (Find(order.Player, order.Sequence) is not { } remote)
             return;
 
-        errand.Awaited--;
-        if (errand.Answer is { } answer)
-            End(errand, answer);
+        remote.Awaited--;
+        if (remote.Answer is { } answer)
+            End(remote, answer);
     }
 
     /// <summary>Tells the player, once everything is here that the answer speaks of.</summary>
-    private void End(Errand errand, in ActionAnswer answer)
+    private void End(RemoteAction remote, in ActionAnswer answer)
     {
-        errand.Answer = answer;
-        if (errand.Awaited <= 0)
-            Close(errand, answer);
+        remote.Answer = answer;
+        if (remote.Awaited <= 0)
+            Close(remote, answer);
     }
 
     /// <summary>Without an answer the action may or may not have been done, and the client reports just that.</summary>
-    private void Close(Errand errand, ActionAnswer? answer)
+    private void Close(RemoteAction remote, ActionAnswer? answer)
     {
-        if (!_open.Remove(errand))
+        if (!_open.Remove(remote))
             return;
 
-        errand.Region.Transfers.OpenErrands--;
+        remote.Region.Transfers.OpenRemoteActions--;
 
         // A fill that has used up all material sends no item drop that could complete it.
-        if (answer?.Refusal == ActionRefusal.None && errand is { Drops: 0, Awaited: <= 0 } &&
-            players.Find(errand.Player) is { IsFrozen: false, Region.IsAuthoritative: true } actor &&
-            game.Describe(actor, errand.Action, errand.Place) is { } done)
+        if (answer?.Refusal == ActionRefusal.None && remote is { Drops: 0, Awaited: <= 0 } &&
+            players.Find(remote.Player) is { IsFrozen: false, Region.IsAuthoritative: true } actor &&
+            game.Describe(actor, remote.Action, remote.Place) is { } done)
             game.Raise(actor, PlayerEvent.AfterAction, done);
 
         if (answer is null)
-            OutcomeUnknown?.Invoke(errand.Player, errand.Sequence);
-        else if (players.Find(errand.Player) is { Client: not null } player)
+            OutcomeUnknown?.Invoke(remote.Player, remote.Sequence);
+        else if (players.Find(remote.Player) is { Client: not null } player)
             ActionStage.Tell(context, player, answer.Value);
-        else if (errand.Client is { } client)
+        else if (remote.Client is { } client)
             ActionStage.Tell(context, client, answer.Value);
     }
 
@@ -358,7 +359,7 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
 
         var carried = new MaterialAmounts();
         carried[drop.Item.Number] = drop.Units;
-        var refusal = !region.Id.Contains(order.Place) || !GroundEdits.TryBall(order.Place, order.Size, out var ball)
+        var refusal = !region.Id.Contains(order.Place) || !TerrainTools.TryBall(order.Place, order.Size, out var ball)
             ? ActionRefusal.Impossible
             : region.Lifecycle.IsWindingDown ? ActionRefusal.TooSoon
             : IsCrowded(region) ? ActionRefusal.Full : edits.Fill(region, ball, (Material)drop.Item.Number, ref carried);
@@ -378,16 +379,16 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
         return true;
     }
 
-    private sealed class Errand(Player player, RegionId target, in PlayerAction action, WorldPosition place)
+    private sealed class RemoteAction(Player player, RegionId target, in PlayerAction action, WorldPosition place)
     {
         public PlayerId Player { get; } = player.Id;
 
-        /// <summary>It stands by here if the player moves on, and still takes the answer.</summary>
+        /// <summary>The client still takes the answer if its player moves on.</summary>
         public Client? Client { get; } = player.Client;
 
         public ulong PlayerEpoch { get; } = player.Epoch;
 
-        /// <summary>The player's.</summary>
+        /// <summary>The player's region.</summary>
         public OwnedRegion Region { get; } = player.Region;
 
         public uint Sequence { get; } = player.Inputs.Applied;
@@ -398,12 +399,12 @@ internal sealed class Errands(TickContext context, OwnedRegions regions, PlayerR
 
         public WorldPosition Place { get; } = place;
 
-        /// <summary>It leaves when the log is safe up to here.</summary>
+        /// <summary>The request is sent once the log is durable up to this entry.</summary>
         public ulong Number { get; set; }
 
         public bool IsSent { get; set; }
 
-        /// <summary>It ends then, with or without an answer.</summary>
+        /// <summary>The action ends at this tick, with or without an answer.</summary>
         public uint UntilTick { get; init; }
 
         /// <summary>What is to arrive before the player is told.</summary>

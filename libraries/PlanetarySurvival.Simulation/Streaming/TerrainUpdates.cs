@@ -13,12 +13,13 @@ using PlanetarySurvival.World.Edits;
 namespace PlanetarySurvival.Simulation.Streaming;
 
 /// <summary>
-/// Tells of edits: each change at once to the region's log, to the clients near it and to the neighbours; and to each client, nearest first and as fast as
-/// its way bears it, the edited chunks around it that it does not have as they are.
+/// Distributes terrain edits. Each change goes at once to the region's log, to nearby clients and to the neighbours. A client also gets the
+/// edited chunks around it that it lacks, nearest first and as fast as its link allows.
 /// </summary>
-internal sealed class GroundStage(TickContext context, OwnedRegions regions, GroundLedger terrain, PlayerRoster players, GroundCopies copies, GroundFeeds feeds)
+internal sealed class TerrainUpdates(
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, TerrainCopies copies, TerrainFeeds feeds)
 {
-    /// <summary>Chunks so far around a player are told of.</summary>
+    /// <summary>A client gets the chunks within this distance of its player.</summary>
     private const int NearChunks = 4;
 
     /// <summary>Between two looks at what a client lacks.</summary>
@@ -66,7 +67,7 @@ internal sealed class GroundStage(TickContext context, OwnedRegions regions, Gro
             client.Terrain.Chunks[held.Chunk] = held.Stamp;
     }
 
-    /// <summary>An edit was made in a region of ours.</summary>
+    /// <summary>An edit was made in a region of this server.</summary>
     public void Changed(OwnedRegion region, TerrainChanges changes)
     {
         for (var i = 0; i < changes.Count; i++)
@@ -132,7 +133,8 @@ internal sealed class GroundStage(TickContext context, OwnedRegions regions, Gro
             if (!HasRoom(client))
                 return;
 
-            if (client.Terrain.Chunks.Count == ProtocolLimits.GroundChunksMax && !client.Terrain.Chunks.ContainsKey(chunk) && !TryForgetFarther(player, client, chunk))
+            if (client.Terrain.Chunks.Count == ProtocolLimits.GroundChunksMax && !client.Terrain.Chunks.ContainsKey(chunk) &&
+                !TryForgetFarther(player, client, chunk))
                 return;
             SendAll(client, chunk);
         }
@@ -188,7 +190,7 @@ internal sealed class GroundStage(TickContext context, OwnedRegions regions, Gro
     private static bool IsUrgent(Vector3 inChunk) =>
         Vector3.Distance(inChunk, Vector3.Clamp(inChunk, Vector3.Zero, new Vector3(ChunkId.EdgeMetres))) < UrgentMetres;
 
-    /// <summary>Half of what the way bears goes to the ground, a quarter of a second's bytes at once.</summary>
+    /// <summary>Terrain gets half of the link's bandwidth, in bursts of at most a quarter of a second.</summary>
     private static bool HasRoom(Client client) => client.Terrain.Credit > 0 && client.Path.BulkBytesWaiting < client.Path.BytesPerSecondMax / 4;
 
     private static bool IsNear(Player player, ChunkId chunk) => Distance(ChunkId.At(player.Place), chunk) <= NearChunks * NearChunks;

@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Simulation.Terrain;
 /// Which chunks of a field have edits, and a stamp for the state of each: who has the same stamp has the same edits. In the server's own field, regions
 /// of ours are the truth, and what lies near them in regions of others is a copy; each replica has a field of its own.
 /// </summary>
-internal sealed class GroundLedger(VoxelField field)
+internal sealed class TerrainLedger(VoxelField field)
 {
     private readonly Dictionary<ChunkId, ulong> _stamps = [];
     private readonly Dictionary<RegionId, HashSet<ChunkId>> _byRoot = [];
@@ -82,7 +82,7 @@ internal static class TerrainEntries
     /// <summary>Logs all edits of a chunk, or a change to its former state, and whether the database has the result.</summary>
     public static ulong Chunk(this RegionLog log, ChunkId chunk, ulong stamp, bool isChange, bool isSaved, ReadOnlySpan<byte> delta)
     {
-        var writer = log.Begin(LogEntryKind.Ground, RegionLog.EntrySizeMax + delta.Length);
+        var writer = log.Begin(LogEntryKind.Chunk, RegionLog.EntrySizeMax + delta.Length);
         writer.Put(chunk).Put(stamp).Put((byte)((isChange ? 1 : 0) | (isSaved ? 2 : 0))).Put((uint)delta.Length).Bytes(delta);
         return log.End(writer.Length);
     }

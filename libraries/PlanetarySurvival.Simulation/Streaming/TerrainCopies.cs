@@ -10,10 +10,10 @@ using PlanetarySurvival.Simulation.Visibility;
 namespace PlanetarySurvival.Simulation.Streaming;
 
 /// <summary>
-/// Copies of the neighbours' terrain edits near this server's regions, as <see cref="GroundFeeds"/> sends them. Equal stamps mean equal edits, so a change
+/// Copies of the neighbours' terrain edits near this server's regions, as <see cref="TerrainFeeds"/> sends them. Equal stamps mean equal edits, so a change
 /// applies only to the state that it was made from; a server without that state asks for the whole chunk.
 /// </summary>
-internal sealed class GroundCopies(TickContext context, OwnedRegions regions, GroundLedger terrain) : IFrameReceiver
+internal sealed class TerrainCopies(TickContext context, OwnedRegions regions, TerrainLedger terrain) : IFrameReceiver
 {
     /// <summary>The regions whose owners have listed their edited chunks, each with the listed chunks that are not here.</summary>
     private readonly Dictionary<RegionId, (ulong Epoch, ChunkSet Missing)> _listed = [];
@@ -140,7 +140,7 @@ internal sealed class GroundCopies(TickContext context, OwnedRegions regions, Gr
             var near = Array.FindAll(_owned, region => region.Overlaps(root) || region.Touches(root));
             foreach (var chunk in terrain.Of(root))
             {
-                if (!Array.Exists(near, region => region.DistanceMetres(GroundFeeds.Middle(chunk)) < GroundFeeds.NearMetres))
+                if (!Array.Exists(near, region => region.DistanceMetres(TerrainFeeds.Middle(chunk)) < TerrainFeeds.NearMetres))
                     terrain.Forget(chunk);
             }
         }

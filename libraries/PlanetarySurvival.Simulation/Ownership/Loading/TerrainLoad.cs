@@ -17,7 +17,7 @@ namespace PlanetarySurvival.Simulation.Ownership;
 /// The edits with which a region opens, on their way into the server's field: some in each tick, however many there are. The region acts when all are
 /// there. What the field has already, since it lies near a border or the region was here before, stays as it is.
 /// </summary>
-internal sealed class GroundArrival
+internal sealed class TerrainLoad
 {
     /// <summary>Bytes of deltas that one tick takes in, for all regions together: about 2 ms.</summary>
     public const int BytesPerTick = 256 * 1024;
@@ -28,12 +28,12 @@ internal sealed class GroundArrival
     /// <summary>What a chunk counts beside its edits, so that many small ones do not make a tick long.</summary>
     private const int BytesPerChunk = 512;
 
-    private readonly GroundLedger _here;
+    private readonly TerrainLedger _here;
     private readonly Replica? _replica;
     private readonly Queue<ChunkEdits> _edits;
 
     /// <summary>From the database.</summary>
-    public GroundArrival(GroundLedger here, RegionId region, IEnumerable<ChunkEdits> stored)
+    public TerrainLoad(TerrainLedger here, RegionId region, IEnumerable<ChunkEdits> stored)
     {
         _here = here;
         _edits = new Queue<ChunkEdits>(stored);
@@ -48,8 +48,8 @@ internal sealed class GroundArrival
     }
 
     /// <summary>From a replica of ours.</summary>
-    public GroundArrival(GroundLedger here, RegionId region, Replica replica)
-        : this(here, region, replica.EditedChunks.Select(chunk => new ChunkEdits(chunk, replica.Ground.StampOf(chunk), null))) =>
+    public TerrainLoad(TerrainLedger here, RegionId region, Replica replica)
+        : this(here, region, replica.EditedChunks.Select(chunk => new ChunkEdits(chunk, replica.Terrain.StampOf(chunk), null))) =>
         _replica = replica;
 
     /// <summary>The first chunk whose edits were malformed; null if there was none.</summary>
@@ -63,7 +63,7 @@ internal sealed class GroundArrival
             if (_here.StampOf(edits.Chunk) == edits.Stamp)
                 continue;
 
-            var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Ground.Encode(edits.Chunk);
+            var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Terrain.Encode(edits.Chunk);
             if (!_here.TryTake(edits.Chunk, edits.Stamp, isChange: false, delta))
                 Malformed ??= edits.Chunk;
             bytesLeft -= BytesPerChunk + delta.Length;

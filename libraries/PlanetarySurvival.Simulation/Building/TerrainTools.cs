@@ -18,7 +18,9 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>Digs and fills: of a ball, the part that lies in one region of ours.</summary>
-internal sealed class GroundEdits(OwnedRegions regions, GroundLedger terrain, PlayerRoster players, GroundStage ground, GhostExchange ghosts, KnownStructures structures)
+internal sealed class TerrainTools(
+    OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, TerrainUpdates updates, GhostExchange ghosts,
+    KnownStructures structures)
 {
     public const double SizesPerMetre = 16;
 
@@ -35,7 +37,7 @@ internal sealed class GroundEdits(OwnedRegions regions, GroundLedger terrain, Pl
         return size is >= PlayerAction.RadiusMin and <= PlayerAction.RadiusMax && TerrainBrush.TrySphere(place, size * RadiusUnitsPerSize, out ball);
     }
 
-    /// <summary>Takes ground out, unless something is built on it. <paramref name="unearned"/> of its units earn no experience.</summary>
+    /// <summary>Removes terrain, unless something is built on it. <paramref name="unearned"/> of its units earn no experience.</summary>
     public ActionRefusal Dig(OwnedRegion region, in TerrainBrush ball, ref MaterialAmounts gained, out long unearned)
     {
         unearned = 0;
@@ -53,7 +55,7 @@ internal sealed class GroundEdits(OwnedRegions regions, GroundLedger terrain, Pl
         return Finish(region, ball, outcome);
     }
 
-    /// <summary>Puts ground in, around the players that stand there, unless something is built there.</summary>
+    /// <summary>Adds terrain around the players that stand there, unless something is built there.</summary>
     public ActionRefusal Fill(OwnedRegion region, in TerrainBrush ball, Material material, ref MaterialAmounts carried)
     {
         if (IsBuiltOn(ball))
@@ -114,7 +116,7 @@ internal sealed class GroundEdits(OwnedRegions regions, GroundLedger terrain, Pl
         if (outcome.Refusal != EditRefusal.None)
             return ActionRefusal.Full;
 
-        ground.Changed(region, _changes);
+        updates.Changed(region, _changes);
         regions.WakeNear(ball.From, ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre);
         return ActionRefusal.None;
     }
