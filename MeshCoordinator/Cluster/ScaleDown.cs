@@ -39,7 +39,7 @@ internal sealed class ScaleDown(ClusterOptions options)
         // Pods that have not come, for want of a node, bear nothing and hinder nothing.
         var staying = state.Servers.Values.Where(server => OrdinalOf(server.Name) < replicas - 1).ToArray();
         if (staying.Length < options.ServersMin || state.BalancingPaused ||
-            staying.Any(server => server.State != ServerState.Ready || reports.Exclusions.ContainsKey(server.Name)))
+            staying.Any(server => server.State != ServerState.Ready || reports.Measures.Exclusions.ContainsKey(server.Name)))
             return false;
 
         var loads = state.Servers.Values.Where(server => server.IsLive).Select(server => reports.Of(server.Incarnation)?.Load ?? default).ToArray();

@@ -29,7 +29,7 @@ internal sealed partial class HealingLog
 
     public void Report(LeaderMemory memory)
     {
-        _excluded = [.. memory.Reports.Exclusions.Values.Select(exclusion => exclusion.Reason)];
+        _excluded = [.. memory.Reports.Measures.Exclusions.Values.Select(exclusion => exclusion.Reason)];
         while (memory.Healer.Decisions.TryDequeue(out var decision))
         {
             Interlocked.Increment(ref _decisions[(int)decision.Action]);

@@ -131,7 +131,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
             Relayed = memory.Reports.RelayedTo(server.Name, state, Now),
             ReplicaChanges = memory.Reports.Changes.For(server.Incarnation),
             Isolations = [.. memory.Healer.IsolationsFor(server.Incarnation, state)],
-            Exclusion = memory.Reports.Exclusions.GetValueOrDefault(server.Name) is { Reason: not ExclusionReason.Trial } exclusion
+            Exclusion = memory.Reports.Measures.Exclusions.GetValueOrDefault(server.Name) is { Reason: not ExclusionReason.Trial } exclusion
                 ? exclusion with { Until = exclusion.Until - Now }
                 : null,
             Suspects = [.. memory.Reports.Faults.Suspects],

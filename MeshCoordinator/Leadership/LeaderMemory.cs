@@ -7,11 +7,13 @@ namespace PlanetarySurvival.MeshCoordinator.Leadership;
 /// <summary>What a leader knows beside the log, for one time of leading. Guarded by the lock of <see cref="LeaderDesk"/>.</summary>
 internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, PlanningOptions planning, NamedLeases namedLeases)
 {
+    private readonly FaultBook _faults = new();
+
     public LeadingTerm Term { get; } = term;
 
-    public MeshReports Reports { get; } = new(electedAt, planning.PlayersPerRegionMax) { NamedLeases = namedLeases };
+    public MeshReports Reports => field ??= new(electedAt, planning.PlayersPerRegionMax) { NamedLeases = namedLeases, Faults = _faults };
 
-    public Healer Healer => field ??= new(Reports, planning);
+    public Healer Healer => field ??= new(Reports, _faults, planning);
 
     public SupportBook Support { get; } = new();
 

@@ -89,10 +89,9 @@ internal sealed partial class MeshLeader(
                     commands.Add(new MeshCommand.Open(region.Id, region.Epoch));
             }
 
-            commands.AddRange(memory.Healer.Step(state, now).Take(1).Select(part => new MeshCommand.Reopen(part)));
+            (memory.Reports.Measures, var healingCommands) = memory.Healer.Step(state, now);
+            commands.AddRange(healingCommands);
             healing.Report(memory);
-            if (memory.Reports.Faults.Due(state, now) is [var verdict, ..])
-                commands.Add(new MeshCommand.Isolate(verdict));
 
             var opened = state.Apply(commands);
             var round = MeshPlanner.Plan(opened, memory.Reports, _rules, now);

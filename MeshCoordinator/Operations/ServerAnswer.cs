@@ -38,7 +38,7 @@ internal sealed record ServerAnswer(
             backedUp.GetValueOrDefault(server.Incarnation), reports.StrainOf(server.Incarnation), now) with
         {
             Build = reports.Of(server.Incarnation)?.Build ?? "",
-            Exclusion = reports.Exclusions.GetValueOrDefault(server.Name) is var (reason, evidence, _, until)
+            Exclusion = reports.Measures.Exclusions.GetValueOrDefault(server.Name) is var (reason, evidence, _, until)
                 ? new(JsonNamingPolicy.SnakeCaseLower.ConvertName($"{reason}"), evidence, OnProbation: until <= now)
                 : null,
         })];

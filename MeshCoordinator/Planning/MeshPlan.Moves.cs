@@ -48,8 +48,8 @@ internal sealed partial class MeshPlan
             var change = _replicas.Of(region.Id);
             if (region is { Open: true, Moving: false, OwnerGone: false } && reports.IsHeard(region) && change is null)
             {
-                if (!region.Retiring && !reports.RegionsOnTrial.Contains(region.Id) &&
-                    (owner is { IsHealthy: false } || !(IsReshaped(region) || reports.CostlyRegions.ContainsKey(region.Id))))
+                if (!region.Retiring && !_measures.RegionsOnTrial.Contains(region.Id) &&
+                    (owner is { IsHealthy: false } || !(IsReshaped(region) || _measures.CostlyRegions.ContainsKey(region.Id))))
                     owner?.Movable?.Add(region);
                 continue;
             }
@@ -68,7 +68,7 @@ internal sealed partial class MeshPlan
     /// <summary>A costly region goes to its replica once, to show whether the delay follows it or is the machine's (rule F9).</summary>
     private void TestCostlyRegions()
     {
-        foreach (var (id, _) in reports.CostlyRegions.Where(costly => !costly.Value && !reports.RegionsOnTrial.Contains(costly.Key)))
+        foreach (var (id, _) in _measures.CostlyRegions.Where(costly => !costly.Value && !_measures.RegionsOnTrial.Contains(costly.Key)))
         {
             // One that has changed its owner in this round is not heard yet.
             if (_state.Regions.GetValueOrDefault(id) is { Open: true, OwnerGone: false, IsAsked: false, BackupSynced: true } region &&

@@ -62,7 +62,7 @@ internal sealed partial class MeshPlan
         var isSlow = reports.TickMillisecondsOf(owner.Server.Incarnation) > PlanRules.TickMillisecondsMax && IsStrainKnown(owner) &&
             _state.Regions.Values.All(other => other.Owner != region.Owner || reports.PlayersIn(other.Id) <= players) &&
             _shares.Values.Any(share => share.IsReady && IsCalm(share.Server.Holder));
-        var isCostly = reports.CostlyRegions.GetValueOrDefault(region.Id);
+        var isCostly = _measures.CostlyRegions.GetValueOrDefault(region.Id);
         return (players > rules.PlayersPerRegionMax || isSlow || isBuiltUp || isCostly) && HasRested(region.Id);
     }
 
@@ -75,7 +75,7 @@ internal sealed partial class MeshPlan
         var isCalm = reports.CalmFor(region, now) > rules.RestFor && parts.All(part => part is { Dividing: false, Retiring: false } && IsCalm(part.Owner));
         isCalm = isCalm && IsNeeded(region) && FitOneRegion(parts) && reports.HasKeptShapeSince(parts[0].Id, now - rules.RestFor) &&
             !reports.Faults.Isolations(_state).Any(isolation => isolation.Covers(region)) &&
-            !parts.Any(part => reports.CostlyRegions.ContainsKey(part.Id));
+            !parts.Any(part => _measures.CostlyRegions.ContainsKey(part.Id));
         if (parts.Any(part => part.Uniting))
         {
             foreach (var part in parts.Where(part => part is { Uniting: true, OwnerGone: false } && !(isCalm && parts.All(other => other.Uniting))))

@@ -11,6 +11,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     // In the order of their names.
     private readonly Dictionary<IncarnationId, ServerShare> _shares = [];
     private readonly MeshState _committed = state;
+    private readonly HealingMeasures _measures = reports.Measures;
     private MeshState _state = state;
     private ReplicaChanges _replicas = reports.Changes;
 
@@ -64,12 +65,12 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     {
         foreach (var (id, server) in _state.Servers.Values.Where(server => server.IsLive).Select(server => (server.Incarnation, server)))
         {
-            var until = reports.Exclusions.GetValueOrDefault(server.Name)?.Until;
+            var until = _measures.Exclusions.GetValueOrDefault(server.Name)?.Until;
             _shares.Add(id, new ServerShare(server, reports.Of(id)?.Zone ?? "", reports.StrainOf(id))
             {
                 IsExcluded = until > now,
                 IsOnProbation = until <= now,
-                IsSetAside = reports.SetAside.Contains(server.Name),
+                IsSetAside = _measures.SetAside.Contains(server.Name),
             });
         }
 

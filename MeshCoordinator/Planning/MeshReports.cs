@@ -56,19 +56,11 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Regions with a message or deadline.</summary>
     public WishBook WorkWishes { get; } = new();
 
-    public FaultBook Faults { get; } = new();
+    /// <summary>A view of the book that <see cref="Healer"/> keeps.</summary>
+    public IFaults Faults { get; init; } = new FaultBook();
 
-    /// <summary>By the names of their servers: those that are in force. <see cref="Healer"/> sets them before each round.</summary>
-    public Dictionary<string, Exclusion> Exclusions { get; } = [];
-
-    /// <summary>They stay where they are, although their servers are emptied.</summary>
-    public HashSet<RegionId> RegionsOnTrial { get; } = [];
-
-    /// <summary>The regions that cost their owners ticks (rule F9), each with whether that delay has followed it there.</summary>
-    public Dictionary<RegionId, bool> CostlyRegions { get; } = [];
-
-    /// <summary>The names of the servers that are emptied of all but their costly regions.</summary>
-    public HashSet<string> SetAside { get; } = [];
+    /// <summary>The result of the last <see cref="Healer.Step"/>.</summary>
+    public HealingMeasures Measures { get; set; } = HealingMeasures.None;
 
     /// <summary>The names of the handlers in the games of the servers.</summary>
     public SortedSet<string> Handlers { get; } = new(StringComparer.Ordinal);
@@ -104,7 +96,6 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
         _servers[report.Incarnation] = report;
         Database.Observe(report);
-        Faults.Heard(report.Incarnation, report.At);
         Handlers.UnionWith(report.Handlers.Take(MeshLimits.HandlersMax - Handlers.Count));
         if (report.Relay.IsEmpty)
             _relaying.Remove(report.Incarnation);

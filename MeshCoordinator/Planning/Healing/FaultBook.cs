@@ -6,7 +6,7 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 /// Where the ticks of servers have lately ended, and which regions and players were isolated for it (rule F3). It is in the leader's
 /// memory, so that a verdict is in force before the next owner gets its lease. The planner then commits the verdict.
 /// </summary>
-internal sealed class FaultBook
+internal sealed class FaultBook : IFaults
 {
     private const int FaultsMax = 256;
 
@@ -24,12 +24,11 @@ internal sealed class FaultBook
     /// <summary>Oldest first.</summary>
     public IEnumerable<TickFault> All => _entries.Select(entry => entry.Fault);
 
-    /// <summary>What has ended one server. A process that vanished at no player or entity was most likely killed.</summary>
+    // A process that vanished at no player or entity was most likely killed.
     public IEnumerable<WorldPart> Suspects => All
         .Where(fault => !fault.Player.IsNone || (!fault.Region.IsNone && (fault.IsExact || fault.IsCertain)))
         .Select(fault => fault.Player.IsNone ? new WorldPart(fault.Region) : new WorldPart(Player: fault.Player)).Distinct();
 
-    /// <summary>The committed ones, and the verdicts that are not committed yet.</summary>
     public IEnumerable<Isolation> Isolations(MeshState state) => _entries.Count == 0
         ? state.Isolations
         : state.Isolations.UnionBy(_entries.Select(entry => entry.Verdict).OfType<Isolation>(), isolation => isolation.Part);
@@ -76,4 +75,17 @@ internal sealed class FaultBook
     {
         public Isolation? Verdict { get; set; }
     }
+}
+
+/// <summary>The queries of a <see cref="FaultBook"/>.</summary>
+internal interface IFaults
+{
+    /// <summary>The regions and players that have ended one server.</summary>
+    IEnumerable<WorldPart> Suspects { get; }
+
+    /// <summary>The committed isolations, and the verdicts that are not committed yet.</summary>
+    IEnumerable<Isolation> Isolations(MeshState state);
+
+    /// <summary>Whether an incarnation has crashed, hung or vanished lately.</summary>
+    bool IsDown(IncarnationId server);
 }

@@ -98,7 +98,8 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
         if (round.RegionOf(part) is not { Open: true, OwnerGone: false, IsAsked: false } region ||
             round.State.Find(region.Owner.Incarnation) is not { IsLive: true } server ||
             reports.Of(server.Incarnation) is not { Build: [_, ..] build, Draining: false } || reports.Faults.IsDown(server.Incarnation) ||
-            (reports.Exclusions.GetValueOrDefault(server.Name) is { Reason: not ExclusionReason.Trial } own && own.Until > round.Now))
+            (reports.Measures.Exclusions.GetValueOrDefault(server.Name) is { Reason: not ExclusionReason.Trial } own &&
+                own.Until > round.Now))
             return;
 
         // Nobody can be moved out of a player's own region, so that trial waits as long again for the region to be empty.

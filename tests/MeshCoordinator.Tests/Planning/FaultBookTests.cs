@@ -9,16 +9,11 @@ public sealed class FaultBookTests
 {
     private static readonly RegionId Region = new(0, 0, 4, 0);
 
-    private readonly FaultBook _book;
+    private readonly FaultBook _book = new();
     private readonly Healer _healer;
     private TimeSpan _now;
 
-    public FaultBookTests()
-    {
-        var reports = new MeshReports(electedAt: TimeSpan.Zero);
-        _book = reports.Faults;
-        _healer = new Healer(reports, new PlanningOptions());
-    }
+    public FaultBookTests() => _healer = new Healer(new MeshReports(electedAt: TimeSpan.Zero) { Faults = _book }, _book, new());
 
     private string[] Isolated => [.. _book.Isolations(MeshState.Empty).Select(isolation => isolation.Part.Kind)];
 

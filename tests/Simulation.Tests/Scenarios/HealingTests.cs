@@ -278,7 +278,7 @@ public sealed class HealingTests
     private Exclusion? ExclusionOf(string server)
     {
         Exclusion? exclusion = null;
-        _mesh.Mesh.Leader!.Desk.TryLead((_, memory, _) => exclusion = memory.Reports.Exclusions.GetValueOrDefault(server));
+        _mesh.Mesh.Leader!.Desk.TryLead((_, memory, _) => exclusion = memory.Reports.Measures.Exclusions.GetValueOrDefault(server));
         return exclusion;
     }
 
