@@ -56,7 +56,8 @@ internal sealed class ScaleDown(ClusterOptions options)
         (state.Servers.GetValueOrDefault(name) is not { IsLive: true } server ||
             (server.State == ServerState.Draining && reports.Of(server.Incarnation) is { Load.Players: 0, Held.IsEmpty: true })) &&
         state.Regions.Values.All(region =>
-            region.Owner.Server != name && region.Backup?.Server != name && region.Open && (region.BackupSynced || region.Retiring));
+            region.Owner.Server != name && region.Backup?.Server != name && region.Open &&
+            (region.BackupSynced || region.Intent == RegionIntent.Retire));
 
     private static string NameOf(int ordinal) => string.Create(CultureInfo.InvariantCulture, $"{ClusterOptions.StatefulSet}-{ordinal}");
 

@@ -68,10 +68,10 @@ internal static class MeshMapJson
         json.WriteString("backup", region.Backup?.Server ?? "");
         json.WriteBoolean("backup_synced", region.BackupSynced);
         json.WriteBoolean("open", region.Open);
-        json.WriteBoolean("moving", region.Moving);
-        json.WriteBoolean("retiring", region.Retiring);
-        json.WriteBoolean("dividing", region.Dividing);
-        json.WriteBoolean("uniting", region.Uniting);
+        json.WriteBoolean("moving", region.Intent == RegionIntent.Move);
+        json.WriteBoolean("retiring", region.Intent == RegionIntent.Retire);
+        json.WriteBoolean("dividing", region.Intent == RegionIntent.Split);
+        json.WriteBoolean("uniting", region.Intent == RegionIntent.Merge);
         json.WriteEndObject();
     }
 }

@@ -12,12 +12,13 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 ///   16  PastCounters
 ///       Retired     count (2), incarnations (16 each)
 ///       Servers     count (2), each as <see cref="ServerRecord"/> lists its fields
-///       Regions     count (2), each as <see cref="RegionRecord"/> lists its properties
+///       Regions     count (2), each its Id, Epoch, Owner, OwnerGone, Backup, BackupSynced, Open, whether its
+///                   Intent is Move and Retire (1 each), and FormerOwners
 ///    1  BalancingPaused   from version 2 on, as what follows
 ///       Drained     count (2), names
-/// From version 3 on a region says whether it is Dividing, Uniting and Settled (1 each), after its former owners.
+/// From version 3 on a region says whether its Intent is Split and Merge, and whether it is Settled (1 each), after its former owners.
 /// From version 4 on it then says whether it is Cold (1).
-/// From version 5 on it then says whether it has a Reservation (1), and which. Before, only a region that is Moving has one.
+/// From version 5 on it then says whether it has a Reservation (1), and which. Before, only a region that is to Move has one.
 /// From version 6 on the Isolations come last: count (2), each its part and detail.
 /// Version 7 has the same layout, and is the one that is written. Releases before 2.0 refuse it.
 /// </code></remarks>
@@ -148,13 +149,13 @@ internal static class MeshSnapshot
             MeshFields.Write(ref w, backup);
         MeshFields.Write(ref w, region.BackupSynced);
         MeshFields.Write(ref w, region.Open);
-        MeshFields.Write(ref w, region.Moving);
-        MeshFields.Write(ref w, region.Retiring);
+        MeshFields.Write(ref w, region.Intent == RegionIntent.Move);
+        MeshFields.Write(ref w, region.Intent == RegionIntent.Retire);
         w.UInt16((ushort)region.FormerOwners.Length);
         foreach (var former in region.FormerOwners)
             MeshFields.Write(ref w, former);
-        MeshFields.Write(ref w, region.Dividing);
-        MeshFields.Write(ref w, region.Uniting);
+        MeshFields.Write(ref w, region.Intent == RegionIntent.Split);
+        MeshFields.Write(ref w, region.Intent == RegionIntent.Merge);
         MeshFields.Write(ref w, region.Settled);
         MeshFields.Write(ref w, region.Cold);
         MeshFields.Write(ref w, region.Reservation is not null);
@@ -173,23 +174,37 @@ internal static class MeshSnapshot
             Backup = MeshFields.ReadBoolean(ref r) ? MeshFields.ReadHolder(ref r) : null,
             BackupSynced = MeshFields.ReadBoolean(ref r),
             Open = MeshFields.ReadBoolean(ref r),
-            Moving = MeshFields.ReadBoolean(ref r),
-            Retiring = MeshFields.ReadBoolean(ref r),
         };
+        var intent = ReadIntent(ref r, RegionIntent.None, RegionIntent.Move, RegionIntent.Retire);
 
         var former = ImmutableArray.CreateBuilder<FormerOwner>();
         for (var left = Count(ref r, MeshLimits.FormerOwnersMax); left > 0 && !r.Failed; left--)
             former.Add(MeshFields.ReadFormer(ref r));
 
-        region = region with { FormerOwners = former.ToImmutable() };
+        region = region with { Intent = intent, FormerOwners = former.ToImmutable() };
         region = version < 3 ? region : region with
         {
-            Dividing = MeshFields.ReadBoolean(ref r),
-            Uniting = MeshFields.ReadBoolean(ref r),
+            Intent = ReadIntent(ref r, intent, RegionIntent.Split, RegionIntent.Merge),
             Settled = MeshFields.ReadBoolean(ref r),
             Cold = version >= 4 && MeshFields.ReadBoolean(ref r),
         };
         return region with { Reservation = version < 5 ? region.ReservationOfMove : MeshFields.ReadBoolean(ref r) ? MeshFields.ReadFormer(ref r) : null };
+    }
+
+    /// <summary>Reads one flag for each of some intents. A region with two intents is malformed.</summary>
+    private static RegionIntent ReadIntent(ref WireReader r, RegionIntent intent, params ReadOnlySpan<RegionIntent> flags)
+    {
+        foreach (var flag in flags)
+        {
+            if (!MeshFields.ReadBoolean(ref r))
+                continue;
+
+            if (intent != RegionIntent.None)
+                r.Fail();
+            intent = flag;
+        }
+
+        return intent;
     }
 
     private static int Count(ref WireReader r, int max)

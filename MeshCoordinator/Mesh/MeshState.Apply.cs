@@ -22,14 +22,16 @@ internal sealed partial record MeshState
             MeshCommand.Open c => Change(c.Region, c.Epoch, r => r with { Open = true, FormerOwners = [] }),
             MeshCommand.SetBackup c => SetBackup(c),
             MeshCommand.SetSynced c => SetSynced(c),
-            MeshCommand.Move c => Change(c.Region, c.Epoch, r => r is { Open: true, BackupSynced: true, Retiring: false, Backup: { } target }
-                ? Unasked(r) with { Moving = true, Reservation = new FormerOwner(r.Epoch + 1, target.Incarnation) }
-                : r),
+            MeshCommand.Move c => Change(c.Region, c.Epoch, r =>
+                r is { Open: true, BackupSynced: true, Intent: not RegionIntent.Retire, Backup: { } target }
+                    ? r with { Intent = RegionIntent.Move, Reservation = new FormerOwner(r.Epoch + 1, target.Incarnation) }
+                    : r),
             MeshCommand.Retire c => Change(c.Region, c.Epoch, r => r.Open
-                ? Unasked(r) with { Retiring = true, Backup = null, BackupSynced = false }
+                ? r with { Intent = RegionIntent.Retire, Backup = null, BackupSynced = false }
                 : r),
-            MeshCommand.Stay c => Change(c.Region, c.Epoch, r => Unasked(r) with { Retiring = false }),
-            MeshCommand.Divide c => Change(c.Region, c.Epoch, r => CanBeReshaped(r) && r.Id.Level < RegionId.LevelMax ? r with { Dividing = true } : r),
+            MeshCommand.Stay c => Change(c.Region, c.Epoch, r => r with { Intent = RegionIntent.None }),
+            MeshCommand.Divide c => Change(c.Region, c.Epoch, r =>
+                CanBeReshaped(r) && r.Id.Level < RegionId.LevelMax ? r with { Intent = RegionIntent.Split } : r),
             MeshCommand.Unite c => Unite(c),
             MeshCommand.Settle c => Change(c.Region, c.Epoch, r => r.Owner.Incarnation == c.Owner && !r.OwnerGone ? r with { Settled = true } : r),
             MeshCommand.ReplaceByParts c => ReplaceByParts(c),
@@ -186,7 +188,7 @@ internal sealed partial record MeshState
         // A backup that is not the new owner stays, but it followed another owner's log. After a planned move the former owner is the backup
         // from this very entry on: it released when the new owner held everything, changed nothing since, and so holds the same.
         var promoted = region.Backup == owner.Holder;
-        var handedOver = promoted && region is { OwnerGone: true } && (region.Moving || region.Settled) &&
+        var handedOver = promoted && region is { OwnerGone: true } && (region.Intent == RegionIntent.Move || region.Settled) &&
             Find(region.Owner.Incarnation) is { IsLive: true, Leaving: false };
 
         // Nobody can be acting any more, so it need not wait: the fence is raised meanwhile, or by the new owner's first write (rule L4).
@@ -198,10 +200,7 @@ internal sealed partial record MeshState
             Backup = handedOver ? region.Owner : promoted ? null : region.Backup,
             BackupSynced = handedOver,
             Open = handedOver && former.IsEmpty,
-            Moving = false,
-            Retiring = false,
-            Dividing = false,
-            Uniting = false,
+            Intent = RegionIntent.None,
             Settled = false,
             Cold = region.Owner == owner.Holder ? region.Cold : !(promoted && region.BackupSynced),
             FormerOwners = former,
@@ -217,7 +216,7 @@ internal sealed partial record MeshState
         if (Find(incarnation) is not { IsLive: true, Leaving: false } backup)
             return this;
 
-        return Change(c.Region, c.Epoch, r => r.Retiring || r.Owner.Server == backup.Name || r.Backup == backup.Holder
+        return Change(c.Region, c.Epoch, r => r.Intent == RegionIntent.Retire || r.Owner.Server == backup.Name || r.Backup == backup.Holder
             ? r
             : Unasked(r) with { Backup = backup.Holder, BackupSynced = false });
     }
@@ -235,16 +234,15 @@ internal sealed partial record MeshState
     private MeshState Unite(MeshCommand.Unite c)
     {
         var parts = PartsOf(c.Region);
-        return parts.Length == 0 || parts.Max(part => part.Epoch) != c.Epoch || parts.All(part => part.Uniting) || !parts.All(CanBeReshaped) ||
-            !HaveOneOwnerAndBackup(parts)
-                ? this
-                : Replace(parts, [.. parts.Select(part => part with { Uniting = true })]);
+        return parts.Length == 0 || parts.Max(part => part.Epoch) != c.Epoch || !parts.All(CanBeReshaped) || !HaveOneOwnerAndBackup(parts)
+            ? this
+            : Replace(parts, [.. parts.Select(part => part with { Intent = RegionIntent.Merge })]);
     }
 
     private MeshState ReplaceByParts(MeshCommand.ReplaceByParts c)
     {
-        if (Regions.GetValueOrDefault(c.Region) is not { Dividing: true } region || region.Epoch != c.Epoch || !CanBeReplaced(region) ||
-            Regions.Count + 7 > MeshLimits.RegionsMax)
+        if (Regions.GetValueOrDefault(c.Region) is not { Intent: RegionIntent.Split } region || region.Epoch != c.Epoch ||
+            !CanBeReplaced(region) || Regions.Count + 7 > MeshLimits.RegionsMax)
             return this;
 
         return Replace([region], [.. Enumerable.Range(0, 8).Select(i => Next(region, c.Region.Child(i), c.Epoch))]);
@@ -253,8 +251,8 @@ internal sealed partial record MeshState
     private MeshState ReplaceByWhole(MeshCommand.ReplaceByWhole c)
     {
         var parts = PartsOf(c.Region);
-        if (parts.Length == 0 || parts.Max(part => part.Epoch) != c.Epoch || !parts.All(part => part.Uniting && CanBeReplaced(part)) ||
-            !HaveOneOwnerAndBackup(parts))
+        if (parts.Length == 0 || parts.Max(part => part.Epoch) != c.Epoch ||
+            !parts.All(part => part.Intent == RegionIntent.Merge && CanBeReplaced(part)) || !HaveOneOwnerAndBackup(parts))
             return this;
 
         var whole = Next(parts[0], c.Region, c.Epoch) with { BackupSynced = parts.All(part => part.BackupSynced) };
@@ -267,14 +265,13 @@ internal sealed partial record MeshState
         Id = id,
         Epoch = epoch + 1,
         OwnerGone = false,
-        Dividing = false,
-        Uniting = false,
+        Intent = RegionIntent.None,
         Settled = false,
         Reservation = null,
     };
 
     private static bool CanBeReshaped(RegionRecord region) =>
-        region is { Open: true, BackupSynced: true, OwnerGone: false, Moving: false, Retiring: false, Dividing: false, Uniting: false };
+        region is { Open: true, BackupSynced: true, OwnerGone: false, IsAsked: false };
 
     /// <summary>Only who lives has what it released.</summary>
     private bool CanBeReplaced(RegionRecord region) =>
@@ -299,11 +296,12 @@ internal sealed partial record MeshState
         return parts;
     }
 
+    /// <summary>Calls off a migration, split or merge, each of which needs the in-sync replica.</summary>
     private static RegionRecord Unasked(RegionRecord region) =>
-        region.Moving || region.Dividing || region.Uniting ? region with { Moving = false, Dividing = false, Uniting = false } : region;
+        region.Intent == RegionIntent.Retire ? region : region with { Intent = RegionIntent.None };
 
     private MeshState Deactivate(MeshCommand.Deactivate c) =>
-        Regions.GetValueOrDefault(c.Region) is { Retiring: true, OwnerGone: true } region && region.Epoch == c.Epoch
+        Regions.GetValueOrDefault(c.Region) is { Intent: RegionIntent.Retire, OwnerGone: true } region && region.Epoch == c.Epoch
             ? (this with { EpochFloor = Math.Max(EpochFloor, region.Epoch) }).Replace([region], [])
             : this;
 

@@ -26,17 +26,8 @@ internal sealed record RegionRecord
     /// <summary>The owner may be granted its lease.</summary>
     public bool Open { get; init; }
 
-    /// <summary>A planned move to the synced backup: the owner hands over and releases.</summary>
-    public bool Moving { get; init; }
-
-    /// <summary>Nobody needs the region: the owner saves and releases it, and nobody is next.</summary>
-    public bool Retiring { get; init; }
-
-    /// <summary>The region is to be divided: the owner settles and releases it.</summary>
-    public bool Dividing { get; init; }
-
-    /// <summary>The region and its seven siblings are to be united: their owner settles and releases them.</summary>
-    public bool Uniting { get; init; }
+    /// <summary>What the owner is asked to do with the region.</summary>
+    public RegionIntent Intent { get; init; }
 
     /// <summary>The owner released it with everything in the database and no transfer out of it open: it can be divided or united.</summary>
     public bool Settled { get; init; }
@@ -52,10 +43,11 @@ internal sealed record RegionRecord
     public FormerOwner? Reservation { get; init; }
 
     /// <summary>The reservation that a migration to the present replica makes; null if none is asked for.</summary>
-    public FormerOwner? ReservationOfMove => Moving && Backup is { } target ? new FormerOwner(Epoch + 1, target.Incarnation) : null;
+    public FormerOwner? ReservationOfMove =>
+        Intent == RegionIntent.Move && Backup is { } target ? new FormerOwner(Epoch + 1, target.Incarnation) : null;
 
     /// <summary>Whether something is planned with it that its owner has to do.</summary>
-    public bool IsAsked => Moving || Retiring || Dividing || Uniting;
+    public bool IsAsked => Intent != RegionIntent.None;
 
     /// <summary>Whoever held an epoch since the last opened one and has neither released nor been proven dead. Empty while open.</summary>
     public ImmutableArray<FormerOwner> FormerOwners { get; init; } = [];
@@ -69,8 +61,8 @@ internal sealed record RegionRecord
     public bool Equals(RegionRecord? other) =>
         ReferenceEquals(this, other) || (other is not null && Id == other.Id && Epoch == other.Epoch && Owner == other.Owner &&
         OwnerGone == other.OwnerGone && Backup == other.Backup && BackupSynced == other.BackupSynced && Open == other.Open &&
-        Moving == other.Moving && Retiring == other.Retiring && Cold == other.Cold && Reservation == other.Reservation &&
-        Dividing == other.Dividing && Uniting == other.Uniting && Settled == other.Settled && FormerOwners.AsSpan().SequenceEqual(other.FormerOwners.AsSpan()));
+        Intent == other.Intent && Cold == other.Cold && Reservation == other.Reservation && Settled == other.Settled &&
+        FormerOwners.AsSpan().SequenceEqual(other.FormerOwners.AsSpan()));
 
 #pragma warning disable RS0030 // A hash code for collections.
     public override int GetHashCode() => HashCode.Combine(Id, Epoch, Owner, Backup, Open);

@@ -19,8 +19,9 @@ internal sealed record RegionAnswer(
     string Id, ulong Epoch, string Owner, string? Backup, bool BackupSynced, bool Open, bool Moving, uint Players, bool Dividing, bool Uniting)
 {
     public static RegionAnswer Of(RegionRecord region, MeshReports reports) => new(
-        region.Id.ToString(), region.Epoch, region.Owner.Server, region.Backup?.Server, region.BackupSynced, region.Open, region.Moving,
-        reports.PlayersIn(region.Id), region.Dividing, region.Uniting);
+        region.Id.ToString(), region.Epoch, region.Owner.Server, region.Backup?.Server, region.BackupSynced, region.Open,
+        region.Intent == RegionIntent.Move, reports.PlayersIn(region.Id), region.Intent == RegionIntent.Split,
+        region.Intent == RegionIntent.Merge);
 }
 
 /// <summary>A region and its ownership history.</summary>

@@ -46,9 +46,9 @@ internal sealed partial class MeshPlan
         {
             var owner = ShareOf(region.Owner);
             var change = _replicas.Of(region.Id);
-            if (region is { Open: true, Moving: false, OwnerGone: false } && reports.IsHeard(region) && change is null)
+            if (region is { Open: true, Intent: not RegionIntent.Move, OwnerGone: false } && reports.IsHeard(region) && change is null)
             {
-                if (!region.Retiring && !_measures.RegionsOnTrial.Contains(region.Id) &&
+                if (region.Intent != RegionIntent.Retire && !_measures.RegionsOnTrial.Contains(region.Id) &&
                     (owner is { IsHealthy: false } || !(IsReshaped(region) || _measures.CostlyRegions.ContainsKey(region.Id))))
                     owner?.Movable?.Add(region);
                 continue;

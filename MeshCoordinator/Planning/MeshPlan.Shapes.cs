@@ -24,7 +24,7 @@ internal sealed partial class MeshPlan
 
         foreach (var (id, region) in _state.Regions)
         {
-            if (region.Dividing && !region.OwnerGone && ShareOf(region.Owner) is not { IsHealthy: true })
+            if (region.Intent == RegionIntent.Split && !region.OwnerGone && ShareOf(region.Owner) is not { IsHealthy: true })
                 Do(new MeshCommand.Stay(id, region.Epoch), id, PlanReason.Drain);
             else if (IsCrowded(region) && !IsChanging(region))
                 Do(new MeshCommand.Divide(id, region.Epoch), id, PlanReason.Crowded);
@@ -38,16 +38,16 @@ internal sealed partial class MeshPlan
     /// <summary>The next step of a region that its owner has settled and released for this. False if it has to go to its next owner as it is.</summary>
     private bool TryReshape(RegionRecord region)
     {
-        if (region.Dividing)
+        if (region.Intent == RegionIntent.Split)
             return DoAll(new MeshCommand.ReplaceByParts(region.Id, region.Epoch), region.Id, PlanReason.Crowded);
 
-        if (!region.Uniting || ShareOf(region.Owner) is null)
+        if (region.Intent != RegionIntent.Merge || ShareOf(region.Owner) is null)
             return false;
 
         // One of the eight before may have brought it about already; or the owner releases the others in a moment.
         var parts = PartsOf(region.Id.Parent);
         return parts is null || DoAll(new MeshCommand.ReplaceByWhole(region.Id.Parent, parts.Max(part => part.Epoch)), region.Id.Parent, PlanReason.Calm) ||
-            parts.All(part => part.Uniting);
+            parts.All(part => part.Intent == RegionIntent.Merge);
     }
 
     private bool IsCrowded(RegionRecord region)
@@ -72,13 +72,15 @@ internal sealed partial class MeshPlan
     /// <summary>The next step towards one region: all parts to one owner, then to one backup, then their owner is asked.</summary>
     private void Unite(RegionId region, RegionRecord[] parts)
     {
-        var isCalm = reports.CalmFor(region, now) > rules.RestFor && parts.All(part => part is { Dividing: false, Retiring: false } && IsCalm(part.Owner));
+        var isCalm = reports.CalmFor(region, now) > rules.RestFor &&
+            parts.All(part => part.Intent is not (RegionIntent.Split or RegionIntent.Retire) && IsCalm(part.Owner));
         isCalm = isCalm && IsNeeded(region) && FitOneRegion(parts) && reports.HasKeptShapeSince(parts[0].Id, now - rules.RestFor) &&
             !reports.Faults.Isolations(_state).Any(isolation => isolation.Covers(region)) &&
             !parts.Any(part => _measures.CostlyRegions.ContainsKey(part.Id));
-        if (parts.Any(part => part.Uniting))
+        if (parts.Any(part => part.Intent == RegionIntent.Merge))
         {
-            foreach (var part in parts.Where(part => part is { Uniting: true, OwnerGone: false } && !(isCalm && parts.All(other => other.Uniting))))
+            var goesOn = isCalm && parts.All(part => part.Intent == RegionIntent.Merge);
+            foreach (var part in parts.Where(part => part is { Intent: RegionIntent.Merge, OwnerGone: false } && !goesOn))
                 Do(new MeshCommand.Stay(part.Id, part.Epoch), part.Id, PlanReason.Needed);
             return;
         }
@@ -126,8 +128,8 @@ internal sealed partial class MeshPlan
 
         foreach (var part in parts)
         {
-            if (part.Owner != owner.Server.Holder && part is { Open: true, Moving: false, OwnerGone: false } && owner.Moves < PlanRules.DrainingMovesMax &&
-                ShareOf(part.Owner) is { } source)
+            if (part.Owner != owner.Server.Holder && part is { Open: true, Intent: not RegionIntent.Move, OwnerGone: false } &&
+                owner.Moves < PlanRules.DrainingMovesMax && ShareOf(part.Owner) is { } source)
                 Move(part, source, IsInSameZone(part, owner) ? Detour(part) : owner, PlanReason.Calm);
         }
     }
@@ -137,7 +139,8 @@ internal sealed partial class MeshPlan
         ShareOf(part.Backup) is { IsReady: true } replica && !IsInSameZone(part, replica) ? replica : BestBackup(part)!;
 
     /// <summary>Whether a region is asked to change its shape, or is brought together with its siblings for that.</summary>
-    private bool IsReshaped(RegionRecord region) => region.Dividing || region.Uniting || (region.Id.Level > 0 && _gathering.Contains(region.Id.Parent));
+    private bool IsReshaped(RegionRecord region) =>
+        region.Intent is RegionIntent.Split or RegionIntent.Merge || (region.Id.Level > 0 && _gathering.Contains(region.Id.Parent));
 
     private RegionRecord[]? PartsOf(RegionId region)
     {

@@ -77,7 +77,7 @@ internal sealed partial class MeshPlan
     {
         foreach (var (_, region) in _state.Regions)
         {
-            if (region.Retiring)
+            if (region.Intent == RegionIntent.Retire)
             {
                 if (!region.OwnerGone && IsNeeded(region.Id))
                     Do(new MeshCommand.Stay(region.Id, region.Epoch), region.Id, PlanReason.Needed);
@@ -140,7 +140,8 @@ internal sealed partial class MeshPlan
 
     private bool IsStuck(RegionRecord region) => !reports.HasRunSince(region.Id, now - PlanRules.WakingTurn);
 
-    private bool IsLeaving(RegionRecord region) => region.Retiring || _replicas.Of(region.Id) is { Reason: PlanReason.Quiet };
+    private bool IsLeaving(RegionRecord region) =>
+        region.Intent == RegionIntent.Retire || _replicas.Of(region.Id) is { Reason: PlanReason.Quiet };
 
     private bool MayRetire(RegionRecord region) => region is { Open: true, IsAsked: false } && reports.Held(region) is { Players: 0 };
 }

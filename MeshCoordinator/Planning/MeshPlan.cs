@@ -99,7 +99,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (region.Settled && TryReshape(region))
                 continue;
 
-            if (region is { Retiring: true, OwnerGone: true, Reservation: null } && !IsNeeded(region.Id))
+            if (region is { Intent: RegionIntent.Retire, OwnerGone: true, Reservation: null } && !IsNeeded(region.Id))
             {
                 Do(new MeshCommand.Deactivate(region.Id, region.Epoch), region.Id, PlanReason.Quiet);
                 continue;
@@ -136,7 +136,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (IsFull)
                 return;
 
-            if (region.Retiring || region.OwnerGone || !_shares.ContainsKey(region.Owner.Incarnation))
+            if (region.Intent == RegionIntent.Retire || region.OwnerGone || !_shares.ContainsKey(region.Owner.Incarnation))
                 continue;
 
             var current = region.Backup is { } backup && reports.AreConnected(region.Owner, backup) ? ShareOf(backup) : null;
@@ -156,7 +156,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     private bool IsHandedOver(RegionRecord region) => region.BackupSynced && (!region.Open || reports.Held(region) is null);
 
     // The owner may be releasing already. With another replica, the region would then wait for the target's reserved lease (rule L8).
-    private bool MustFinishMove(RegionRecord region) => region.Moving && !CanPrepare(region);
+    private bool MustFinishMove(RegionRecord region) => region.Intent == RegionIntent.Move && !CanPrepare(region);
 
     /// <summary>
     /// Whether the server that holds everything acknowledged is only silent: the in-sync replica, or an owner that was just promoted. Any other server would

@@ -174,9 +174,9 @@ internal sealed class MeshMapView
         BackupIncarnation = region.Backup is { } backup ? Bytes(backup.Incarnation) : ByteString.Empty,
         BackupSynced = region.BackupSynced,
         Open = region.Open,
-        Moving = region.Moving || region.Retiring,
-        Dividing = region.Dividing,
-        Uniting = region.Uniting,
+        Moving = region.Intent is RegionIntent.Move or RegionIntent.Retire,
+        Dividing = region.Intent == RegionIntent.Split,
+        Uniting = region.Intent == RegionIntent.Merge,
         Cold = region.Cold,
     };
 

@@ -21,7 +21,7 @@ public sealed class SilentOwnerTests
 
         Assert.Null(mesh.Run(5 * Second, _ =>
         {
-            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Moving: false });
+            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Intent: not RegionIntent.Move });
             mesh.Order(new MeshCommand.PauseBalancing(true));
             mesh.Servers[before.Owner.Server].Stop(5 * Second / 2);
             FailDatabaseInTime();

@@ -20,7 +20,7 @@ public sealed class VanishedMachineTests
 
         Assert.Null(mesh.Run(10 * Timeline.Second, _ => mesh.Time.After(6 * Timeline.Second, () =>
         {
-            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Moving: false });
+            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Intent: not RegionIntent.Move });
             var leader = mesh.Leader!;
             mesh.Servers[before.Owner.Server].Stop(3 * Timeline.Second);
             leader.Stop(3 * Timeline.Second);
@@ -40,7 +40,7 @@ public sealed class VanishedMachineTests
 
         Assert.Null(mesh.Run(10 * Timeline.Second, _ => mesh.Time.After(6 * Timeline.Second, () =>
         {
-            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Moving: false });
+            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Intent: not RegionIntent.Move });
             mesh.Servers[before.Owner.Server].Stop(3 * Timeline.Second);
             mesh.Order(new MeshCommand.Move(before.Id, before.Epoch));
             mesh.Time.After(2000 * Millisecond, () => after = mesh.Map.Regions[before.Id]);

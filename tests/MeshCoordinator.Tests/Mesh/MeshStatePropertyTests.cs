@@ -190,7 +190,7 @@ public sealed class MeshStatePropertyTests
 
     private static bool IsWrong(RegionRecord region) =>
         region.Backup?.Server == region.Owner.Server || (region.BackupSynced && region.Backup is null) ||
-        ((region.Moving || region.Dividing || region.Uniting) && !region.BackupSynced) ||
+        (region.Intent is RegionIntent.Move or RegionIntent.Split or RegionIntent.Merge && !region.BackupSynced) ||
         (region.Open && !region.FormerOwners.IsEmpty);
 
     private static IEnumerable<FormerOwner> Lost(RegionRecord old, RegionRecord region)

@@ -139,7 +139,7 @@ public sealed class MeshStateTests
 
         Assert.Equal(Given.Holder(1), moved.Owner);
         Assert.Equal(Given.Holder(0), moved.Backup);
-        Assert.True(moved is { BackupSynced: true, Moving: false });
+        Assert.True(moved is { BackupSynced: true, Intent: not RegionIntent.Move });
 
         // Whoever died or started anew since its release holds nothing.
         var dead = released.Apply(new MeshCommand.DeclareDead(Given.Incarnation(0), default)).Apply(takeOver).Regions[Given.Region];

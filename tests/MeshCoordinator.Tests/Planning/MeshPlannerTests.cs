@@ -394,7 +394,7 @@ public sealed class MeshPlannerTests
         mesh.Players[Far] = 3;
         mesh.Pass(TimeSpan.FromSeconds(90));
 
-        Assert.True(mesh.State.Regions[Far] is { Open: true, Retiring: false });
+        Assert.True(mesh.State.Regions[Far] is { Open: true, Intent: not RegionIntent.Retire });
     }
 
     [Fact]

@@ -143,7 +143,7 @@ internal sealed class MovingCrowds
         MovesPerMinuteMax = Math.Max(MovesPerMinuteMax, _lastMinute.Count);
 
         _state = _state.Apply(plan);
-        foreach (var region in _state.Regions.Values.Where(r => !r.Open || r.Moving).ToArray())
+        foreach (var region in _state.Regions.Values.Where(r => !r.Open || r.Intent == RegionIntent.Move).ToArray())
         {
             _state = _state.Apply(region.Open
                 ? new MeshCommand.Release(region.Owner.Incarnation, [new RegionEpochPair(region.Id, region.Epoch)], Leaving: false, default)

@@ -59,7 +59,7 @@ internal sealed class PlannedMesh(MeshState state)
             foreach (var command in Given.Plan(State, Reports, Rules, Now))
                 State = State.Apply(command);
             Reports.Committed();
-            movingMax = Math.Max(movingMax, State.Regions.Values.Count(r => r.Moving));
+            movingMax = Math.Max(movingMax, State.Regions.Values.Count(r => r.Intent == RegionIntent.Move));
         }
 
         return movingMax;
@@ -85,10 +85,11 @@ internal sealed class PlannedMesh(MeshState state)
                 WantedForWork = [.. Work],
             };
             Reports.Observe(Given.Prepared(report, Reports) with { Zone = ZoneOf(server), Load = LoadOf?.Invoke(server) ?? report.Load });
-            var leaving = State.Regions.Values.Where(r => r.Owner == server.Holder && (r.Moving || r.Retiring) && !r.OwnerGone);
+            var owned = State.Regions.Values.Where(r => r.Owner == server.Holder && !r.OwnerGone).ToArray();
+            var leaving = owned.Where(r => r.Intent is RegionIntent.Move or RegionIntent.Retire);
             foreach (var region in leaving.Where(r => !Closed.Contains(r.Id)))
                 Apply(new MeshCommand.Release(server.Incarnation, [new(region.Id, region.Epoch)], Leaving: false, default));
-            foreach (var region in State.Regions.Values.Where(r => r.Owner == server.Holder && (r.Dividing || r.Uniting) && !r.OwnerGone).ToArray())
+            foreach (var region in owned.Where(r => r.Intent is RegionIntent.Split or RegionIntent.Merge))
             {
                 Apply(new MeshCommand.Settle(region.Id, region.Epoch, server.Incarnation));
                 Apply(new MeshCommand.Release(server.Incarnation, [new(region.Id, region.Epoch)], Leaving: false, default));

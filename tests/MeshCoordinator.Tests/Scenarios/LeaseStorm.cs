@@ -329,7 +329,8 @@ internal sealed class LeaseStorm(int seed, LeaseRule without = LeaseRule.None)
                 Take(new RegionEpochPair(report.Held[i].Region, report.Held[i].Epoch), decisions[i],
                     (storm.Lacks(LeaseRule.CountFromSending) ? storm._now : sentAt) + StopsAfter / rate);
 
-            foreach (var region in _map.Regions.Values.Where(r => r.Owner == Holder && (r.Moving || r.Retiring)))
+            var asked = _map.Regions.Values.Where(r => r.Intent is RegionIntent.Move or RegionIntent.Retire);
+            foreach (var region in asked.Where(r => r.Owner == Holder))
                 Release(new RegionEpochPair(region.Id, region.Epoch));
         }
 

@@ -79,8 +79,8 @@ internal sealed partial class Scenario : Script
     /// <summary>The committed map.</summary>
     public IEnumerable<RegionView> Regions => _mesh.Map.Regions.Values.Select(region => new RegionView(
         region.Id, region.Epoch, region.Owner.Server, region.Owner.Incarnation.Value, region.Backup?.Server,
-        region.Backup?.Incarnation.Value ?? default, region.BackupSynced, region.Open, region.Moving)
-    { Dividing = region.Dividing, Uniting = region.Uniting });
+        region.Backup?.Incarnation.Value ?? default, region.BackupSynced, region.Open, region.Intent == RegionIntent.Move)
+    { Dividing = region.Intent == RegionIntent.Split, Uniting = region.Intent == RegionIntent.Merge });
 
     public RegionView? RegionAt(WorldPosition place) => Regions.FirstOrDefault(region => region.Region.Contains(place));
 
