@@ -22,17 +22,17 @@ internal sealed partial class RaftLog
 
     private readonly ICoordinatorPeers _peers;
     private readonly Acquaintances _known;
-    private readonly FootingFolder _folder;
+    private readonly MembershipFolder _folder;
     private readonly Entrance _entrance;
     private readonly Pulse _introduce = new();
     private readonly Invitations _invited = new();
     private VoterFile? _voters;
-    private Footing _footing = Footing.None;
+    private Membership _membership = Membership.None;
     private ulong _beat;
     private TimeSpan? _leftBehindSince;
 
     private int? HeardLeader => _known.All.Values
-        .Where(k => k.Card.Leads && k.Card.Group == _footing.Group && _known.Now - k.HeardAt <= Electorate.FreshWithin)
+        .Where(k => k.Card.Leads && k.Card.Group == _membership.Group && _known.Now - k.HeardAt <= Electorate.FreshWithin)
         .Select(k => (int?)k.Card.Seat).FirstOrDefault();
 
     private bool IsMajorityRunning() =>
@@ -88,10 +88,10 @@ internal sealed partial class RaftLog
         {
             Seat = _options.SelfIndex,
             Standing = votes ? Standing.Voting : Standing.Waiting,
-            Group = _footing.Group,
-            Voters = votes ? [.. voters] : _footing.Voters,
+            Group = _membership.Group,
+            Voters = votes ? [.. voters] : _membership.Voters,
             Leads = leads,
-            Life = _footing.Life,
+            Life = _membership.Life,
             Beat = _beat,
         };
     }
@@ -103,7 +103,7 @@ internal sealed partial class RaftLog
         while (true)
         {
             // Written first: an answer on another thread may tell the beat just before the process is killed.
-            _folder.WriteBeat(_footing.Life, _beat + 1);
+            _folder.WriteBeat(_membership.Life, _beat + 1);
             _beat++;
             var card = await CardAsync(stoppingToken, isRoutine: true);
             foreach (var answer in await _peers.IntroduceAsync(card, stoppingToken))
@@ -143,12 +143,12 @@ internal sealed partial class RaftLog
     private void Remember(Card self)
     {
         var cards = _known.All.Values.OrderByDescending(k => k.HeardAt).Select(k => k.Card).Prepend(self);
-        var leader = cards.FirstOrDefault(c => c.Leads && c.Group == _footing.Group);
-        if (leader is null || leader.Voters.SequenceEqual(_footing.Voters))
+        var leader = cards.FirstOrDefault(c => c.Leads && c.Group == _membership.Group);
+        if (leader is null || leader.Voters.SequenceEqual(_membership.Voters))
             return;
 
-        _footing = _footing with { Voters = leader.Voters };
-        _folder.Write(_footing);
+        _membership = _membership with { Voters = leader.Voters };
+        _folder.Write(_membership);
     }
 
     /// <summary>
@@ -203,7 +203,7 @@ internal sealed partial class RaftLog
             await Task.Delay(BetweenLooks, cancellation);
         }
 
-        var generation = _footing.Group.Generation;
+        var generation = _membership.Group.Generation;
         return Applied.Generation >= generation || await TryAppendAsync([new MeshCommand.Begin(generation)], ended, cancellation);
     }
 }

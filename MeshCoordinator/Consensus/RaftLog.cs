@@ -49,14 +49,14 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         _logger = loggers.CreateLogger<RaftLog>();
         _peers = peers;
         _known = new Acquaintances(time);
-        _folder = new FootingFolder(_options.DataFolder);
+        _folder = new MembershipFolder(_options.DataFolder);
         _entrance = new Entrance(
             _options.SelfIndex, _options.Members.Length, _options.VotersMax, _folder, peers, generations, standby, time, _logger);
     }
 
     public MeshState Applied => _machine?.Applied ?? MeshState.Empty;
 
-    public MeshGroup Group => _footing.Group;
+    public MeshGroup Group => _membership.Group;
 
     public long EntriesApplied => _machine?.EntriesApplied ?? 0;
 
@@ -154,7 +154,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
 
     private async Task OpenAsync(Entry entry, CancellationToken cancellation)
     {
-        var folder = _folder.FolderOf(entry.Footing.Life);
+        var folder = _folder.FolderOf(entry.Membership.Life);
         RewriteLog(folder);
         _machine = new MeshStateMachine(
             new DirectoryInfo(Path.Combine(folder, "snapshots")), _options.EntriesPerSnapshot, () => Changed?.Invoke(),
@@ -170,14 +170,14 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
             _machine);
 
         _voters = new VoterFile(Path.Combine(folder, "voters"), _members);
-        (_footing, _beat) = (entry.Footing, entry.Beat);
+        (_membership, _beat) = (entry.Membership, entry.Beat);
 
         // A standby knows the voters as well, though it is none of them: it may be asked for its vote before it hears that it has one.
         if (entry.Beat == 0)
-            await _voters.BeginAsync(entry.Footing.Voters, cancellation);
+            await _voters.BeginAsync(entry.Membership.Voters, cancellation);
         await LogVotersAsync(cancellation);
         if (entry.Founds)
-            Invite(entry.Footing.Voters.Remove(_options.SelfIndex));
+            Invite(entry.Membership.Voters.Remove(_options.SelfIndex));
 
         // The library has created its files by now, but does not flush their names.
         foreach (var created in Directory.GetDirectories(folder, "*", SearchOption.AllDirectories).Append(folder))
@@ -195,7 +195,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         }
 
         _cluster = cluster;
-        Log.Listens(_logger, _options.Self, entry.Footing.Group.Generation, _machine.Applied.Revision);
+        Log.Listens(_logger, _options.Self, entry.Membership.Group.Generation, _machine.Applied.Revision);
     }
 
     /// <summary>A failed flush ends the process, but the kernel may keep showing the unwritten data to the next one. That must not vote with it.</summary>

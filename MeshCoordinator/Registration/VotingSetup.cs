@@ -13,7 +13,7 @@ internal static class VotingSetup
         builder.Services.AddSingleton(services => new Standby(
             services.GetRequiredService<IOptions<CoordinatorOptions>>().Value.Standby, services.GetRequiredService<TimeProvider>()));
         builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<ReplacementWatch>(
-            services, new FootingFolder(services.GetRequiredService<IOptions<RaftOptions>>().Value.DataFolder)));
+            services, new MembershipFolder(services.GetRequiredService<IOptions<RaftOptions>>().Value.DataFolder)));
     }
 
     public static void MapVoting(this WebApplication app) => app.MapGrpcService<IntroductionService>();

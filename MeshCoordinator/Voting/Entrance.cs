@@ -1,14 +1,14 @@
 namespace PlanetarySurvival.MeshCoordinator.Voting;
 
 /// <summary>How a coordinator goes on after its start.</summary>
-/// <param name="Footing">Its group, its log, and who votes as far as it knows.</param>
+/// <param name="Membership">Its group, its log, and who votes as far as it knows.</param>
 /// <param name="Beat">The last beat of the log; 0 if the log is new.</param>
 /// <param name="Founds">It has begun the group: the other voters wait for its invitation.</param>
-internal sealed record Entry(Footing Footing, ulong Beat, bool Founds);
+internal sealed record Entry(Membership Membership, ulong Beat, bool Founds);
 
 /// <summary>Asks the other coordinators, before the Raft port is opened, until it is clear with which log this one may come in (rule L7).</summary>
 internal sealed partial class Entrance(
-    int self, int seats, int votersMax, FootingFolder folder, ICoordinatorPeers peers, IGenerations generations, Standby standby,
+    int self, int seats, int votersMax, MembershipFolder folder, ICoordinatorPeers peers, IGenerations generations, Standby standby,
     TimeProvider time, ILogger logger)
 {
     private static readonly TimeSpan BetweenQuestions = TimeSpan.FromMilliseconds(100);
@@ -18,7 +18,7 @@ internal sealed partial class Entrance(
     private static readonly TimeSpan ColdStartPatience = TimeSpan.FromSeconds(3);
 
     private readonly Guid _process = Guid.NewGuid();
-    private Footing _footing = folder.Read();
+    private Membership _membership = folder.Read();
     private ulong _beat;
     private volatile bool _founding;
 
@@ -29,25 +29,25 @@ internal sealed partial class Entrance(
     public Card Card => new()
     {
         Seat = self,
-        Standing = _founding ? Standing.Founding : _footing.Life == Guid.Empty ? Standing.Empty : Standing.Voting,
-        Group = _footing.Group,
-        Voters = _footing.Voters,
-        Life = _footing.Life,
+        Standing = _founding ? Standing.Founding : _membership.Life == Guid.Empty ? Standing.Empty : Standing.Voting,
+        Group = _membership.Group,
+        Voters = _membership.Voters,
+        Life = _membership.Life,
         Beat = _beat,
         Process = _process,
     };
 
     public async Task<Entry> EnterAsync(CancellationToken cancellation)
     {
-        if (_footing.Life != Guid.Empty)
-            _beat = folder.ReadBeat(_footing.Life);
+        if (_membership.Life != Guid.Empty)
+            _beat = folder.ReadBeat(_membership.Life);
 
         var next = default(ulong?);
         var since = 0L;
         while (true)
         {
             if (standby.CollectTakeover() is { } heir)
-                Remember(new Footing(heir, Guid.Empty, []));
+                Remember(new Membership(heir, Guid.Empty, []));
 
             var isWatchingDatabase = next is not null;
             var answers = await (isWatchingDatabase ? AskAndWatchAsync(cancellation) : AskAsync(cancellation));
@@ -58,11 +58,11 @@ internal sealed partial class Entrance(
             switch (step)
             {
                 case AdmissionStep.Resume:
-                    return new Entry(_footing, _beat, Founds: false);
+                    return new Entry(_membership, _beat, Founds: false);
 
                 case AdmissionStep.Forget:
-                    Log.Forgets(logger, _footing.Group.Generation);
-                    Remember(_footing with { Life = Guid.Empty });
+                    Log.Forgets(logger, _membership.Group.Generation);
+                    Remember(_membership with { Life = Guid.Empty });
                     _beat = 0;
                     continue;
 
@@ -131,11 +131,11 @@ internal sealed partial class Entrance(
 
     private async Task<IReadOnlyCollection<Answer>> AskAsync(CancellationToken cancellation)
     {
-        if (_footing.Life == Guid.Empty)
+        if (_membership.Life == Guid.Empty)
             return await peers.IntroduceAsync(Card, cancellation);
 
         var beat = _beat + 1;
-        folder.WriteBeat(_footing.Life, beat);
+        folder.WriteBeat(_membership.Life, beat);
         var answers = await peers.IntroduceAsync(Card with { Beat = beat }, cancellation);
         _beat = beat;
         return answers;
@@ -151,7 +151,7 @@ internal sealed partial class Entrance(
 
             Log.Founds(logger, group.Generation);
             var empty = answers.Select(a => a.Card).Where(c => c.Standing == Standing.Empty).Select(c => c.Seat).Order().Take(votersMax - 1);
-            return Begin(new Footing(group, Guid.Empty, [.. empty.Append(self).Order()]), founds: true);
+            return Begin(new Membership(group, Guid.Empty, [.. empty.Append(self).Order()]), founds: true);
         }
         finally
         {
@@ -159,18 +159,18 @@ internal sealed partial class Entrance(
         }
     }
 
-    private Entry Follow(Card card) => Begin(new Footing(card.Group, Guid.Empty, card.Voters), founds: false);
+    private Entry Follow(Card card) => Begin(new Membership(card.Group, Guid.Empty, card.Voters), founds: false);
 
-    private Entry Begin(Footing footing, bool founds)
+    private Entry Begin(Membership membership, bool founds)
     {
-        Remember(footing with { Life = folder.BeginLife() });
-        return new Entry(_footing, Beat: 0, founds);
+        Remember(membership with { Life = folder.BeginLife() });
+        return new Entry(_membership, Beat: 0, founds);
     }
 
-    private void Remember(Footing footing)
+    private void Remember(Membership membership)
     {
-        folder.Write(footing);
-        _footing = footing;
+        folder.Write(membership);
+        _membership = membership;
     }
 
     private static partial class Log

@@ -5,7 +5,8 @@ namespace PlanetarySurvival.MeshCoordinator.Voting;
 /// would find no leader to ask.
 /// </summary>
 internal sealed partial class ReplacementWatch(
-    FootingFolder folder, IGenerations generations, TimeProvider time, IHostApplicationLifetime program, ILogger<ReplacementWatch> logger)
+    MembershipFolder folder, IGenerations generations, TimeProvider time, IHostApplicationLifetime program,
+    ILogger<ReplacementWatch> logger)
     : BackgroundService
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
@@ -15,13 +16,13 @@ internal sealed partial class ReplacementWatch(
         using var timer = new PeriodicTimer(Interval, time);
         do
         {
-            var footing = folder.Read();
-            if (footing.Life == Guid.Empty || await generations.ReadAsync(stoppingToken) is not { } active ||
-                !active.Replaces(footing.Group))
+            var membership = folder.Read();
+            if (membership.Life == Guid.Empty || await generations.ReadAsync(stoppingToken) is not { } active ||
+                !active.Replaces(membership.Group))
                 continue;
 
-            folder.StandDown(footing.Group);
-            LogReplaced(logger, footing.Group.Generation, active.NextGeneration - 1);
+            folder.StandDown(membership.Group);
+            LogReplaced(logger, membership.Group.Generation, active.NextGeneration - 1);
             program.StopApplication();
             return;
         }

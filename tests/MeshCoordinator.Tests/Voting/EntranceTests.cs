@@ -14,15 +14,15 @@ public sealed class EntranceTests : ICoordinatorPeers, IGenerations, IDisposable
     [Fact]
     public async Task A_log_is_kept_when_a_peer_asks_at_the_same_time()
     {
-        var folder = new FootingFolder(_disk.FullName);
-        var footing = new Footing(Group, folder.BeginLife(), [0, 1, 2]);
-        folder.Write(footing);
+        var folder = new MembershipFolder(_disk.FullName);
+        var membership = new Membership(Group, folder.BeginLife(), [0, 1, 2]);
+        folder.Write(membership);
         _entrance = new Entrance(
             self: 0, seats: 3, votersMax: 3, folder, this, this, new Standby(false, TimeProvider.System), TimeProvider.System, NullLogger.Instance);
 
         var entry = await _entrance.EnterAsync(TestContext.Current.CancellationToken);
 
-        Assert.Equal(footing.Life, entry.Footing.Life);
+        Assert.Equal(membership.Life, entry.Membership.Life);
     }
 
     public void Dispose() => _disk.Delete(recursive: true);

@@ -61,7 +61,8 @@ public sealed class LostLogTests
         await group.StartAsync(2);
 
         await Wait.UntilAsync(
-            () => Enumerable.Range(0, 3).All(seat => new FootingFolder(group.FolderOf(seat)).Read().Voters is [0, 1, 2]), "all have stored three voters");
+            () => Enumerable.Range(0, 3).All(seat => new MembershipFolder(group.FolderOf(seat)).Read().Voters is [0, 1, 2]),
+            "all have stored three voters");
     }
 
     [Fact]

@@ -9,36 +9,38 @@ namespace PlanetarySurvival.MeshCoordinator.Voting;
 /// A coordinator's disk: a file that says which group it belongs to and which log it may vote with, and that log in a folder of its own. A log
 /// that must not vote any more is left by rewriting the file, which happens wholly or not at all.
 /// </summary>
-internal sealed class FootingFolder(string root)
+internal sealed class MembershipFolder(string root)
 {
     private const string FileName = "footing.json";
     private const string StoodDownName = "stood-down";
     private const string BeatName = "beat";
 
     /// <summary>What was written last. Without a readable file, or without the log that it names, this coordinator has no log.</summary>
-    public Footing Read()
+    public Membership Read()
     {
         var path = Path.Combine(root, FileName);
         if (!File.Exists(path))
-            return Footing.None;
+            return Membership.None;
 
         try
         {
-            var footing = JsonSerializer.Deserialize<Footing>(File.ReadAllBytes(path)) ?? Footing.None;
-            return Directory.Exists(FolderOf(footing.Life)) && !HasStoodDown(footing.Group) ? footing : footing with { Life = Guid.Empty };
+            var membership = JsonSerializer.Deserialize<Membership>(File.ReadAllBytes(path)) ?? Membership.None;
+            return Directory.Exists(FolderOf(membership.Life)) && !HasStoodDown(membership.Group)
+                ? membership
+                : membership with { Life = Guid.Empty };
         }
         catch (JsonException)
         {
             // Not even the name of the log is known: that is the same as having lost it.
-            return Footing.None;
+            return Membership.None;
         }
     }
 
     /// <summary>Replaces what was written; on disk when it returns.</summary>
-    public void Write(Footing footing)
+    public void Write(Membership membership)
     {
         DurableFolder.Create(root);
-        DurableFile.Write(Path.Combine(root, FileName), JsonSerializer.SerializeToUtf8Bytes(footing));
+        DurableFile.Write(Path.Combine(root, FileName), JsonSerializer.SerializeToUtf8Bytes(membership));
     }
 
     /// <summary>Notes that another mesh runs the world in place of this group, whose log then counts as lost.</summary>
