@@ -76,11 +76,7 @@ public sealed class Planet
         GenerateBy(LaneWidth.Best, chunk, density, material);
 
     /// <summary>Returns the density of one voxel without edits, in <see cref="VoxelDensity"/> units.</summary>
-    public sbyte DensityOfVoxel(int x, int y, int z)
-    {
-        var square = TerrainShell.MiddleSquare(x, y, z);
-        return _shell.IsAir(square) ? VoxelDensity.Min : _shell.IsRock(square) ? VoxelDensity.Max : TerrainPoint.Density(Recipe, x, y, z);
-    }
+    public sbyte DensityOfVoxel(int x, int y, int z) => _shell.Density(x, y, z);
 
     /// <summary>Returns the material of one voxel without edits. For air, it is the material that rock would have there.</summary>
     public Material MaterialOfVoxel(int x, int y, int z)
@@ -96,7 +92,7 @@ public sealed class Planet
     /// <param name="origin">The frame's origin, usually a region's.</param>
     /// <param name="position">The position in metres relative to the origin.</param>
     public float Density(WorldPosition origin, Vector3 position) =>
-        (float)new BaseCell(this).DepthMetres(DoubleVector.From(origin) + DoubleVector.From(position));
+        (float)new BaseCell(_shell).DepthMetres(DoubleVector.From(origin) + DoubleVector.From(position));
 
     /// <summary>
     /// Returns the highest surface point, without edits, on the ray from the planet's centre through a position. For the centre itself it uses the north pole.
@@ -195,7 +191,7 @@ public sealed class Planet
     private WorldPosition Surface(DoubleVector towards)
     {
         var direction = towards.NormalizedOr(new DoubleVector(0, 1, 0));
-        var ground = direction * SurfaceSearch.Metres(this, Recipe, direction);
+        var ground = direction * SurfaceSearch.Metres(_shell, Recipe, direction);
         return WorldPosition.FromMetres(ground.X, ground.Y, ground.Z);
     }
 }

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.World.Tests;
@@ -102,7 +101,7 @@ public class MovementRandomTests
                 var up = new SurfaceFrame(feet).Up;
                 var (x, y, z) = scenery.Of(walker);
                 Assert.True(Math.Max(Math.Abs(x), Math.Max(Math.Abs(y), Math.Abs(z))) < 45, $"seed {seed}, tick {tick}: {(x, y, z)}");
-                for (var height = Capsule.FootMetres; height <= Capsule.HeadMetres; height += 0.25)
+                for (var height = PlayerSize.FootMetres; height <= PlayerSize.HeadMetres; height += 0.25)
                 {
                     var depth = walker.Field.Sample(feet + up * height, out _);
                     Assert.True(depth < 0, $"seed {seed}, tick {tick}, {(x, y, z)}: {depth} m of rock at {height:0.00} m");

@@ -1,7 +1,6 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.World.Bodies;
@@ -24,6 +23,6 @@ public readonly record struct KinematicCapsule(double X, double Y, double Z, Vec
     public static KinematicCapsule Of(in PlayerBody body, WorldPosition origin)
     {
         var feet = DoubleVector.From(origin) + DoubleVector.From(body.Position);
-        return new KinematicCapsule(feet.X, feet.Y, feet.Z, body.Velocity, (float)Capsule.RadiusMetres, (float)Capsule.HeightMetres);
+        return new KinematicCapsule(feet.X, feet.Y, feet.Z, body.Velocity, (float)PlayerSize.RadiusMetres, (float)PlayerSize.HeightMetres);
     }
 }

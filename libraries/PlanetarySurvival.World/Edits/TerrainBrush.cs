@@ -1,6 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Terrain;
 
@@ -75,9 +74,10 @@ internal readonly record struct TerrainBrush
         const double unitsPerMetre = WorldPosition.UnitsPerMetre;
         var feet = DoubleVector.From(origin) + DoubleVector.From(body.Position);
         var up = feet.NormalizedOr(new DoubleVector(0, 1, 0));
-        var (foot, head) = (feet + up * Capsule.FootMetres, feet + up * Capsule.HeadMetres);
+        var (foot, head) = (feet + up * PlayerSize.FootMetres, feet + up * PlayerSize.HeadMetres);
         return new TerrainBrush(
-            WorldPosition.FromMetres(foot.X, foot.Y, foot.Z), WorldPosition.FromMetres(head.X, head.Y, head.Z), (int)(Capsule.RadiusMetres * unitsPerMetre));
+            WorldPosition.FromMetres(foot.X, foot.Y, foot.Z), WorldPosition.FromMetres(head.X, head.Y, head.Z),
+            (int)(PlayerSize.RadiusMetres * unitsPerMetre));
     }
 
     /// <summary>

@@ -105,11 +105,11 @@ internal static class BodyMovement
     private static bool Rests(in Solids solids, DoubleVector feet, DoubleVector up)
     {
         if (Capsule.Touch(solids, feet + up * Capsule.MiddleMetres, up).Gap < Burial.FreeMetres ||
-            Capsule.Touch(solids, feet + up * Capsule.HeadMetres, up).Gap < Burial.FreeMetres)
+            Capsule.Touch(solids, feet + up * PlayerSize.HeadMetres, up).Gap < Burial.FreeMetres)
             return false;
 
         // What the sphere feels is the ground, an edge or two slopes that hold it, or a wall beside; then the ground is under the feet.
-        var foot = Capsule.Touch(solids, feet + up * Capsule.FootMetres, up);
+        var foot = Capsule.Touch(solids, feet + up * PlayerSize.FootMetres, up);
         if (foot.Gap < Burial.FreeMetres)
             return false;
 
@@ -160,7 +160,7 @@ internal static class BodyMovement
         var found = Capsule.TryFindGround(solids, feet, up, out var drop) && drop is >= -Ledge.StepMetres and <= Ledge.StepMetres;
         var moved = found && drop is < -TouchMetres or > TouchMetres;
         var lowered = moved ? feet - up * drop : feet;
-        var foot = Capsule.Touch(solids, lowered + up * Capsule.FootMetres, up);
+        var foot = Capsule.Touch(solids, lowered + up * PlayerSize.FootMetres, up);
         var steepness = DoubleVector.Dot(foot.Normal, up);
         if (foot.Gap >= -TouchMetres)
         {
@@ -185,7 +185,7 @@ internal static class BodyMovement
         }
 
         // The ground that was found is lower than what the sphere already lies on: over an edge it goes down as far as the edge lets it.
-        if (found && drop > TouchMetres && Capsule.Touch(solids, feet + up * Capsule.FootMetres, up).Gap >= -Capsule.SkinMetres)
+        if (found && drop > TouchMetres && Capsule.Touch(solids, feet + up * PlayerSize.FootMetres, up).Gap >= -Capsule.SkinMetres)
         {
             feet -= up * Capsule.Lower(solids, feet, up, drop);
             return true;
@@ -252,7 +252,7 @@ internal static class BodyMovement
         const double wayMetres = 0.1;
         const double blockedMetres = -Capsule.SkinMetres - 0.01;
 
-        var centre = feet + up * Capsule.FootMetres;
+        var centre = feet + up * PlayerSize.FootMetres;
         var normal = Capsule.Touch(solids, centre, up).Normal;
         var steepness = DoubleVector.Dot(normal, up);
         var downhill = (normal * steepness - up).NormalizedOr(default);
@@ -286,7 +286,7 @@ internal static class BodyMovement
             worst = 0;
             for (var sphere = 0; sphere < 3; sphere++)
             {
-                var height = sphere == 0 ? Capsule.FootMetres : sphere == 1 ? Capsule.MiddleMetres : Capsule.HeadMetres;
+                var height = sphere == 0 ? PlayerSize.FootMetres : sphere == 1 ? Capsule.MiddleMetres : PlayerSize.HeadMetres;
                 var contact = Capsule.Touch(solids, feet + up * height, up);
                 var steepness = DoubleVector.Dot(contact.Normal, up);
                 var isFloor = sphere == 0 && steepness >= WalkableCosine;

@@ -74,12 +74,12 @@ internal static class Burial
 
     private static Contact Deepest(in Solids solids, DoubleVector feet, DoubleVector up)
     {
-        var deepest = Capsule.Touch(solids, feet + up * Capsule.FootMetres, up);
+        var deepest = Capsule.Touch(solids, feet + up * PlayerSize.FootMetres, up);
         var middle = Capsule.Touch(solids, feet + up * Capsule.MiddleMetres, up);
         if (middle.Gap < deepest.Gap)
             deepest = middle;
 
-        var head = Capsule.Touch(solids, feet + up * Capsule.HeadMetres, up);
+        var head = Capsule.Touch(solids, feet + up * PlayerSize.HeadMetres, up);
         return head.Gap < deepest.Gap ? head : deepest;
     }
 }

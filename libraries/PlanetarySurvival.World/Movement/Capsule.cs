@@ -10,18 +10,13 @@ namespace PlanetarySurvival.World.Movement;
 /// </summary>
 internal static class Capsule
 {
-    public const double RadiusMetres = 0.4;
-    public const double HeightMetres = 1.8;
-
     /// <summary>
     /// Walls and ceilings are let in so far: in a passage that is as wide as the capsule, what one wall pushes the other would push back for ever.
     /// </summary>
     public const double SkinMetres = 0.012;
 
-    /// <summary>Heights of the spheres' centres over the feet.</summary>
-    public const double FootMetres = RadiusMetres;
-    public const double MiddleMetres = HeightMetres / 2;
-    public const double HeadMetres = HeightMetres - RadiusMetres;
+    /// <summary>The height of the middle sphere's centre above the feet.</summary>
+    public const double MiddleMetres = PlayerSize.HeightMetres / 2;
 
     // A field's slope is 0.5 to 2, so a surface nearer than this is a depth of more than -2 × distance; beyond both bounds one sample is enough.
     private const double NearMetres = 0.5;
@@ -49,7 +44,9 @@ internal static class Capsule
         foreach (ref readonly var box in solids.Boxes)
         {
             var way = FloatVector.From(centre - box.Centre);
-            if (ContactShapes.SphereBox((float)RadiusMetres, way, box.Shape.Half, box.Axes, BoxMetresMax, out var normal, out var gap) && gap < nearest.Gap)
+            if (ContactShapes.SphereBox(
+                    (float)PlayerSize.RadiusMetres, way, box.Shape.Half, box.Axes, BoxMetresMax, out var normal, out var gap) &&
+                gap < nearest.Gap)
                 nearest = new Contact(gap, normal.ToDouble());
         }
 
@@ -69,14 +66,14 @@ internal static class Capsule
 
         var slope = gradient.Length;
         if (slope < SlopeMin)
-            return new Contact(-depth - RadiusMetres, up);
+            return new Contact(-depth - PlayerSize.RadiusMetres, up);
 
         var outwards = gradient * (-1 / slope);
-        var gap = -depth / slope - RadiusMetres;
+        var gap = -depth / slope - PlayerSize.RadiusMetres;
         if (depth >= 0 || (gap > NearMetres && depth < NearDepthMetres))
             return new Contact(gap, outwards);
 
-        depth = field.Sample(centre - outwards * RadiusMetres, out gradient);
+        depth = field.Sample(centre - outwards * PlayerSize.RadiusMetres, out gradient);
         slope = gradient.Length;
 
         if (slope >= SlopeMin && DoubleVector.Dot(gradient, outwards) < 0)
@@ -87,14 +84,14 @@ internal static class Capsule
         if (DoubleVector.Dot(outwards, up) < BodyMovement.WalkableCosine)
             return new Contact(gap, outwards);
 
-        depth = field.Sample(centre - outwards * (gap + RadiusMetres), out _);
+        depth = field.Sample(centre - outwards * (gap + PlayerSize.RadiusMetres), out _);
         return new Contact(depth < -HollowMetres ? gap - depth : gap, outwards);
     }
 
     /// <summary>The smallest gap of all three spheres: how free the capsule is with its feet at a place.</summary>
     public static double Clearance(in Solids solids, DoubleVector feet, DoubleVector up) => Math.Min(
-        Touch(solids, feet + up * FootMetres, up).Gap,
-        Math.Min(Touch(solids, feet + up * MiddleMetres, up).Gap, Touch(solids, feet + up * HeadMetres, up).Gap));
+        Touch(solids, feet + up * PlayerSize.FootMetres, up).Gap,
+        Math.Min(Touch(solids, feet + up * MiddleMetres, up).Gap, Touch(solids, feet + up * PlayerSize.HeadMetres, up).Gap));
 
     /// <summary>
     /// What is straight under a point between feet, the ground or the top of a box: how far down the lowest sphere would rest on it. Where the ground is too
@@ -125,7 +122,7 @@ internal static class Capsule
             return false;
 
         // On a slope the sphere touches beside its lowest point, which hangs in the air.
-        dropMetres = -depth / steepness - RadiusMetres * (slope / steepness - 1);
+        dropMetres = -depth / steepness - PlayerSize.RadiusMetres * (slope / steepness - 1);
         return true;
     }
 
@@ -139,7 +136,7 @@ internal static class Capsule
         for (var i = 0; i < halvings; i++)
         {
             var half = (free + blocked) * 0.5;
-            if (Touch(solids, feet + up * (FootMetres - half), up).Gap >= -SkinMetres)
+            if (Touch(solids, feet + up * (PlayerSize.FootMetres - half), up).Gap >= -SkinMetres)
                 free = half;
             else
                 blocked = half;

@@ -78,7 +78,7 @@ internal static class Propulsion
         if (jumps)
         {
             // With the head out of the water a stroke is a jump, high enough to get out; deeper it is swimming up.
-            wanted = Math.Max(wanted, submergedMetres < Capsule.HeightMetres ? JumpMetresPerSecond : SwimMetresPerSecond);
+            wanted = Math.Max(wanted, submergedMetres < PlayerSize.HeightMetres ? JumpMetresPerSecond : SwimMetresPerSecond);
         }
 
         return velocity + wish.Up * (wanted - rise);

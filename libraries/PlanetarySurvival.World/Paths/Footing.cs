@@ -161,6 +161,6 @@ internal sealed class Footing(VoxelField field, SolidStructures structures)
         feet = place - up * drop;
         return Math.Abs(drop) <= riseMetresMax &&
             Capsule.Touch(solids, feet + up * Capsule.MiddleMetres, up).Gap >= -overlapMetres &&
-            Capsule.Touch(solids, feet + up * Capsule.HeadMetres, up).Gap >= -overlapMetres;
+            Capsule.Touch(solids, feet + up * PlayerSize.HeadMetres, up).Gap >= -overlapMetres;
     }
 }

@@ -19,9 +19,9 @@ internal static class SurfaceSearch
     private const double RoughMetres = 0.3;
 
     /// <summary>Metres from the centre to the highest ground in a direction of length 1.</summary>
-    public static double Metres(Planet planet, TerrainRecipe recipe, DoubleVector direction)
+    public static double Metres(TerrainShell shell, TerrainRecipe recipe, DoubleVector direction)
     {
-        var cell = new BaseCell(planet);
+        var cell = new BaseCell(shell);
         double lowest = recipe.RadiusMetres + recipe.LowMetres - TerrainRecipe.CaveDepthMetresMax - 2;
         double metres = recipe.RadiusMetres + recipe.HighMetres + 2;
         while (metres > lowest)

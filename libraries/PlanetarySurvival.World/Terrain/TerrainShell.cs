@@ -9,12 +9,14 @@ internal readonly struct TerrainShell
     // Half a chunk's diagonal, and the metres from which a density is as large as it can be.
     private const double ReachMetres = 21.66 + TerrainPoint.SaturatedMetres + 0.1;
 
+    private readonly TerrainRecipe _recipe;
     private readonly double _airSquare;
     private readonly double _rockSquare;
     private readonly double _stoneSquare;
 
     public TerrainShell(TerrainRecipe recipe)
     {
+        _recipe = recipe;
         _airSquare = Square(recipe.RadiusMetres + recipe.HighMetres + ReachMetres);
         _rockSquare = Square(recipe.RadiusMetres + recipe.LowMetres - TerrainRecipe.CaveDepthMetresMax - ReachMetres);
         _stoneSquare = Square(recipe.RadiusMetres + recipe.LowMetres - TerrainRecipe.OreDepthMetresMax - ReachMetres);
@@ -27,6 +29,13 @@ internal readonly struct TerrainShell
     {
         double middleX = (x & ~31) + 16, middleY = (y & ~31) + 16, middleZ = (z & ~31) + 16;
         return middleX * middleX + middleY * middleY + middleZ * middleZ;
+    }
+
+    /// <summary>The density of one voxel without edits. Noise is evaluated only where the chunk is neither all air nor all rock.</summary>
+    public sbyte Density(int x, int y, int z)
+    {
+        var square = MiddleSquare(x, y, z);
+        return IsAir(square) ? VoxelDensity.Min : IsRock(square) ? VoxelDensity.Max : TerrainPoint.Density(_recipe, x, y, z);
     }
 
     /// <summary>All air.</summary>

@@ -5,7 +5,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Movement;
+using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.World.Tests.Structures;
@@ -30,7 +30,7 @@ public class SolidStructuresTests
         var player = At(0, 0);
 
         Go(player, 3 * Second, East);
-        Assert.Equal(4 - 0.6 - Capsule.RadiusMetres, _scenery.Of(player).X, 1);
+        Assert.Equal(4 - 0.6 - PlayerSize.RadiusMetres, _scenery.Of(player).X, 1);
         Assert.True(player.OnGround);
 
         Go(player, Second, East / 2);
