@@ -1,5 +1,6 @@
 using PlanetarySurvival.Hosting.Deployments;
 using PlanetarySurvival.Hosting.Launch;
+using PlanetarySurvival.Hosting.Screens;
 using PlanetarySurvival.Hosting.Secrets;
 using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.ServiceDefaults;
@@ -41,6 +42,9 @@ public static class PlanetaryMeshExtensions
             throw new DistributedApplicationException($"An application can have only one mesh, and this one has '{other.Name}'.");
 
         var launch = builder.AddLaunch(name);
+        if (!launch.Publishes)
+            builder.AddScreens();
+
         var mesh = builder.AddResource(new PlanetaryMeshResource(launch)
         {
             MeshSecret = builder.AddGeneratedSecret("mesh-secret", launch, isOneLine: true),

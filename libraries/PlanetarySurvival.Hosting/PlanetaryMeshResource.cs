@@ -1,5 +1,4 @@
 using PlanetarySurvival.Hosting.Launch;
-using PlanetarySurvival.Hosting.Reloading;
 
 namespace Aspire.Hosting.ApplicationModel;
 
@@ -41,8 +40,8 @@ public sealed class PlanetaryMeshResource : Resource, IResourceWithWaitSupport
 
     internal IResourceBuilder<IResourceWithConnectionString>? KnownCache { get; set; }
 
-    /// <summary>Set if the game servers are reloaded.</summary>
-    internal BuildFolders? Builds { get; set; }
+    /// <summary>The folder with the builds of the game server; null unless the game servers are reloaded.</summary>
+    internal string? BuildsFolder { get; set; }
 
     /// <summary>The application's resources that refer to the mesh.</summary>
     internal HashSet<IResource> Clients { get; } = [];

@@ -6,7 +6,7 @@ using PlanetarySurvival.Hosting.Launch;
 namespace PlanetarySurvival.Hosting.Database;
 
 /// <summary>A world in the application's own database. No program starts before <see cref="ExternalFolder"/> has accepted it.</summary>
-internal sealed class ExternalWorld(LocalLaunch launch, IResourceWithConnectionString database) : IHostedService
+internal sealed class ExternalWorld(LocalLaunch launch, IResourceWithConnectionString database) : IExternalWorld, IHostedService
 {
     private readonly Lock _lock = new();
     private IServiceProvider _services = null!;
@@ -14,7 +14,6 @@ internal sealed class ExternalWorld(LocalLaunch launch, IResourceWithConnectionS
     private ScratchDatabase? _scratch;
     private string? _connectionString;
 
-    /// <summary>The connection string for the mesh's programs.</summary>
     public IValueProvider ConnectionString => new OnceOpen(this, _ => _connectionString);
 
     private bool EndsWithItsContainer => (database is IResourceWithParent child ? child.Parent : database) is ContainerResource server

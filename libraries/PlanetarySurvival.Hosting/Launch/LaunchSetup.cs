@@ -3,7 +3,6 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.Hosting.Engines;
 using PlanetarySurvival.Hosting.Ports;
-using PlanetarySurvival.Hosting.Screens;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Hosting.Launch;
@@ -72,8 +71,6 @@ internal static class LaunchSetup
 
         builder.Services.AddSingleton(launch);
         builder.AddPortCheck(launch);
-        builder.Services.AddEarlyService<StartScreen>();
-        builder.Services.AddEarlyService<FailureReports>();
         if (settings.IsStandalone)
             builder.Services.AddEarlyService<ParentWatch>();
         return launch;

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Hosting.Database;
 using PlanetarySurvival.Hosting.Engines;
 using PlanetarySurvival.Hosting.Ports;
 
@@ -25,7 +24,7 @@ internal sealed class LocalLaunch
     public required Func<string?, (ContainerEngine? Engine, string Reason)> FindEngine { get; init; }
 
     /// <summary>Set if the world is in a database that the mesh did not create.</summary>
-    public ExternalWorld? External { get; set; }
+    public IExternalWorld? External { get; set; }
 
     /// <summary>Game servers to start.</summary>
     public required int GameServers { get; init; }

@@ -17,7 +17,7 @@ internal static class PlaySetup
             .WithArgs("--port", $"{port}", "--gateway", mesh.Gateway.GetEndpoint("http").NumericUrl())
             .WithArgs(start =>
             {
-                foreach (var argument in mesh.Builds is { } builds ? (string[])["--builds", builds.Root] : [])
+                foreach (var argument in mesh.BuildsFolder is { } builds ? (string[])["--builds", builds] : [])
                     start.Args.Add(argument);
             })
             .WithHttpReadiness("/")

@@ -11,14 +11,14 @@ internal static class ReloadSetup
     {
         // An IDE starts the programs itself, from the build's own folder.
         var launch = mesh.Launch;
-        if (!launch.Reloads || mesh.Builds is not null || mesh.GameServers is not [var first, ..] ||
+        if (!launch.Reloads || mesh.BuildsFolder is not null || mesh.GameServers is not [var first, ..] ||
             !string.IsNullOrEmpty(builder.Configuration["DEBUG_SESSION_PORT"]))
             return;
 
         var project = first.Resource.GetProjectMetadata().ProjectPath;
         var assembly = BuiltPrograms.AssemblyOf(builder.AppHostAssembly, project);
         var builds = new BuildFolders(Path.Combine(launch.DataFolder, "builds"), assembly);
-        mesh.Builds = builds;
+        mesh.BuildsFolder = builds.Root;
         foreach (var server in mesh.GameServers)
         {
             // Aspire evaluates the arguments anew for each start. "dotnet NAME.dll" is the program's own process, not a wrapper.

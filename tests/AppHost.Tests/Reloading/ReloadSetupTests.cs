@@ -18,7 +18,7 @@ public sealed class ReloadSetupTests
         var mesh = builder.AddMesh(builder.AddPostgres("sql"), store).WithReload().Resource;
 
         await using var application = builder.Build();
-        Assert.Equal(reloads, mesh.Builds is not null);
+        Assert.Equal(reloads, mesh.BuildsFolder is not null);
         Assert.All(mesh.GameServers, server => Assert.Equal(
             reloads, server.Resource.Annotations.OfType<ExecutableAnnotation>().Last().Command == BuiltPrograms.Dotnet));
     }
@@ -30,7 +30,7 @@ public sealed class ReloadSetupTests
 
         var mesh = builder.AddMesh().WithPlay<Projects.Play>().WithReload().Resource;
 
-        Assert.Null(mesh.Builds);
+        Assert.Null(mesh.BuildsFolder);
         Assert.DoesNotContain(builder.Resources, resource => resource.Name == "play");
     }
 }

@@ -1,6 +1,6 @@
-using PlanetarySurvival.Hosting.Launch;
+using PlanetarySurvival.Hosting.Ports;
 
-namespace PlanetarySurvival.Hosting.Ports;
+namespace PlanetarySurvival.Hosting.Launch;
 
 /// <summary>Refuses a start whose ports are taken, before anything is started.</summary>
 internal static class PortCheck
