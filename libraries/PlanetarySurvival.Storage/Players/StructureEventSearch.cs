@@ -24,7 +24,7 @@ public sealed record StructureEventSearch(int Top)
     /// <summary>Returns the events, newest first. Throws what the database throws.</summary>
     public async Task<List<StoredStructureEvent>> RunAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
-        var (sql, values) = StructureEventsSql.Newest(this);
+        var (sql, values) = Query();
         await using var command = connection.Command(sql, values);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         var events = new List<StoredStructureEvent>();
@@ -36,6 +36,41 @@ public sealed record StructureEventSearch(int Top)
         }
 
         return events;
+    }
+
+    /// <summary>The query has only those conditions that are set, so that it can use their index.</summary>
+    private (string Sql, object[] Values) Query()
+    {
+        var values = new List<object>();
+        List<string> conditions = ["true"];
+        if (Player is { } player)
+            conditions.Add($"player = {Value(player)}");
+        if (Owner is { } owner)
+            conditions.Add($"owner = {Value(owner)}");
+        if (Action is { } action)
+            conditions.Add($"kind = {Value((int)action)}");
+        if (Before is { } before)
+            conditions.Add($"at < {Value(before.UtcDateTime)}");
+        if (Near is var (centre, radius))
+        {
+            (string Column, double At)[] axes = [("x", centre.X), ("y", centre.Y), ("z", centre.Z)];
+            conditions.AddRange(axes.Select(axis => $"{axis.Column} BETWEEN {Value(axis.At - radius)} AND {Value(axis.At + radius)}"));
+            var squares = axes.Select(axis => $"({axis.Column} - {Value(axis.At)})").Select(offset => $"{offset} * {offset}");
+            conditions.Add($"{string.Join(" + ", squares)} <= {Value(radius * radius)}");
+        }
+
+        var sql =
+            $"""
+            SELECT at, player, kind, owner, structure, structure_type, x, y, z, items FROM structure_events
+            WHERE {string.Join(" AND ", conditions)} ORDER BY at DESC, input DESC LIMIT {Value((long)Top)}
+            """;
+        return (sql, [.. values]);
+
+        string Value(object value)
+        {
+            values.Add(value);
+            return $"${values.Count}";
+        }
     }
 }
 
