@@ -74,7 +74,7 @@ internal sealed record LocalRun(int Process, Uri Gateway, string Database, strin
 
         try
         {
-            var run = JsonSerializer.Deserialize(File.ReadAllText(file), OpsJson.Default.LocalRun);
+            var run = JsonSerializer.Deserialize<LocalRun>(File.ReadAllText(file), OpsJson.Options);
             return run is not null && IsRunning(run.Process) ? run with { Folder = Path.GetFullPath(folder) } : null;
         }
         catch (JsonException problem)

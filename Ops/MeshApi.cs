@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Net;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
@@ -104,18 +103,16 @@ internal sealed class MeshApi : IDisposable
         : throw new CommandException(ExitCode.Usage, PlainHttp.Refusal(address, $"pass {AllowHttp.Name}"));
 
     /// <summary>What is shown at a path.</summary>
-    public Task<T> ReadAsync<T>(string path, JsonTypeInfo<T> shape, CancellationToken cancellation) =>
-        AskAsync(HttpMethod.Get, path, null, shape, cancellation);
+    public Task<T> ReadAsync<T>(string path, CancellationToken cancellation) => AskAsync<T>(HttpMethod.Get, path, null, cancellation);
 
     /// <summary>Sends a request and returns the response.</summary>
     public async Task<T> AskAsync<T>(
-        HttpMethod method, string path, HttpContent? content, JsonTypeInfo<T> shape, CancellationToken cancellation,
-        TimeSpan? timeout = null)
+        HttpMethod method, string path, HttpContent? content, CancellationToken cancellation, TimeSpan? timeout = null)
     {
         var body = await SendAsync(method, path, content, timeout ?? AnswerTimeMax, cancellation);
         try
         {
-            return JsonSerializer.Deserialize(body, shape) ?? throw Nonsense("the body is null.");
+            return JsonSerializer.Deserialize<T>(body, OpsJson.Options) ?? throw Nonsense("the body is null.");
         }
         catch (JsonException problem)
         {
@@ -187,7 +184,7 @@ internal sealed class MeshApi : IDisposable
     {
         try
         {
-            return JsonSerializer.Deserialize(body, OpsJson.Default.Problem)?.Detail;
+            return JsonSerializer.Deserialize<Problem>(body, OpsJson.Options)?.Detail;
         }
         catch (JsonException)
         {

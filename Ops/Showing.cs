@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
@@ -14,10 +13,10 @@ internal static class Showing
     /// <summary>Each command that shows something has it.</summary>
     public static Option<bool> Json { get; } = new("--json") { Description = "Prints JSON instead of tables." };
 
-    public static void Show<T>(this IAnsiConsole output, ParseResult parsed, T value, JsonTypeInfo<T> shape, Func<T, IRenderable> table)
+    public static void Show<T>(this IAnsiConsole output, ParseResult parsed, T value, Func<T, IRenderable> table)
     {
         if (parsed.GetValue(Json))
-            output.Say(JsonSerializer.Serialize(value, shape));
+            output.Say(JsonSerializer.Serialize(value, OpsJson.Options));
         else
             output.Show(table(value));
     }

@@ -70,7 +70,7 @@ internal static class BackupCommands
                 From, Showing.Json, Database.Option,
             },
             async (parsed, cancellation) => output.Show(
-                parsed, await ListAsync(parsed, errors, cancellation), OpsJson.Default.IReadOnlyListString,
+                parsed, await ListAsync(parsed, errors, cancellation),
                 names => new Rows(names.Select(name => new Text(name)))));
 
         var sameWorld = new Option<bool>("--same-world")

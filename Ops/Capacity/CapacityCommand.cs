@@ -27,7 +27,7 @@ internal static class CapacityCommand
         {
             var prices = new Prices(parsed.GetValue(node), parsed.GetValue(storage), parsed.GetValue(traffic), parsed.GetValue(balancer));
             var plan = CapacityPlan.Of(parsed.GetValue(players), parsed.GetValue(perServer), parsed.GetValue(presence), prices);
-            output.Show(parsed, plan, OpsJson.Default.CapacityPlan, shown => TableOf(shown, prices));
+            output.Show(parsed, plan, shown => TableOf(shown, prices));
             return Task.CompletedTask;
         });
     }

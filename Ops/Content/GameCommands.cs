@@ -25,12 +25,12 @@ internal static class GameCommands
             ExportCommand.Create(output, errors),
             show.AskingGateway(errors,
                 async (gateway, _, cancellation) =>
-                    Show(await gateway.ReadAsync(Route, OpsJson.Default.GameReply, cancellation), output)),
+                    Show(await gateway.ReadAsync<GameReply>(Route, cancellation), output)),
             activate.AskingGateway(errors, async (gateway, parsed, cancellation) =>
             {
                 var request = new ActivationRequest(parsed.GetRequiredValue(name));
-                using var body = JsonContent.Create(request, OpsJson.Default.ActivationRequest);
-                Show(await gateway.AskAsync(HttpMethod.Put, Route, body, OpsJson.Default.GameReply, cancellation), output);
+                using var body = JsonContent.Create(request, options: OpsJson.Options);
+                Show(await gateway.AskAsync<GameReply>(HttpMethod.Put, Route, body, cancellation), output);
             }),
         };
     }

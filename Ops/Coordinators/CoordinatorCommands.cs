@@ -1,4 +1,5 @@
 using System.CommandLine;
+using PlanetarySurvival.Ops.Mesh;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Coordinators;
@@ -15,19 +16,20 @@ internal static class CoordinatorCommands
             async (coordinator, parsed, cancellation) => output.Show(
                 parsed,
                 new MeshMap(
-                    await coordinator.ReadAsync("servers", OpsJson.Default.IReadOnlyListServer, cancellation),
-                    await WithClosuresAsync(parsed, await coordinator.ReadAsync("regions", OpsJson.Default.IReadOnlyListRegion, cancellation), cancellation)),
-                OpsJson.Default.MeshMap, map => CoordinatorTables.Of(map, knowsClosures: MeshApi.UsesGateway(parsed))));
+                    await coordinator.ReadAsync<IReadOnlyList<Server>>("servers", cancellation),
+                    await WithClosuresAsync(
+                        parsed, await coordinator.ReadAsync<IReadOnlyList<Region>>("regions", cancellation), cancellation)),
+                map => CoordinatorTables.Of(map, knowsClosures: MeshApi.UsesGateway(parsed))));
 
         var region = new Argument<string>("region") { Description = "The region id, such as 0:12,-3,4." };
         yield return Asking(
             new Command("region", "Shows a region and its ownership history.") { region, Showing.Json },
             async (coordinator, parsed, cancellation) =>
             {
-                var history = await coordinator.ReadAsync($"regions/{Escaped(parsed, region)}", OpsJson.Default.RegionHistory, cancellation);
+                var history = await coordinator.ReadAsync<RegionHistory>($"regions/{Escaped(parsed, region)}", cancellation);
                 if (history.Now is { } now)
                     history = history with { Now = (await WithClosuresAsync(parsed, [now], cancellation))[0] };
-                output.Show(parsed, history, OpsJson.Default.RegionHistory, shown => CoordinatorTables.Of(shown, knowsClosures: MeshApi.UsesGateway(parsed)));
+                output.Show(parsed, history, shown => CoordinatorTables.Of(shown, knowsClosures: MeshApi.UsesGateway(parsed)));
             });
 
         var by = new Option<string>("--by") { Description = "The responsible person, for the record.", DefaultValueFactory = _ => Environment.UserName };
@@ -48,7 +50,7 @@ internal static class CoordinatorCommands
                     return $"Region {parsed.GetValue(closed)} will open from its checkpoint and any journals that are still readable.";
                 }
 
-                var forfeited = await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.IReadOnlyListForfeit, cancellation);
+                var forfeited = await coordinator.AskAsync<IReadOnlyList<Forfeit>>(HttpMethod.Put, path, null, cancellation);
                 foreach (var one in forfeited)
                     output.Say($"Forfeited the journal of {one.Server} for region {one.Region}.");
                 return forfeited.Count == 0 ? "No region waits for a journal." : "All regions can open from their checkpoints.";
@@ -75,14 +77,14 @@ internal static class CoordinatorCommands
         yield return Asking(
             new Command("plan", "Shows the planner's next steps and their reasons (a dry run).") { Showing.Json },
             async (coordinator, parsed, cancellation) => output.Show(
-                parsed, await coordinator.ReadAsync("plan", OpsJson.Default.Plan, cancellation), OpsJson.Default.Plan, CoordinatorTables.Of));
+                parsed, await coordinator.ReadAsync<Plan>("plan", cancellation), CoordinatorTables.Of));
 
         yield return new Command("clock", "Shows the world's time, or confirms a gap in it.")
         {
             Asking(
                 new Command("show", "Compares the world's time with the machines' time of day.") { Showing.Json },
                 async (coordinator, parsed, cancellation) => output.Show(
-                    parsed, await coordinator.ReadAsync("clock", OpsJson.Default.Clocks, cancellation), OpsJson.Default.Clocks,
+                    parsed, await coordinator.ReadAsync<Clocks>("clock", cancellation),
                     clocks => new Text(
                         $"The world's time is {clocks.WorldTime:u}, and the machines say {clocks.MeshTime:u}.\n" +
                         (clocks.NeedsConfirmation ? "If the machines are right, run 'ops clock confirm'.\n" : "")))),
@@ -90,7 +92,7 @@ internal static class CoordinatorCommands
                 new Command("confirm", "Sets the world's time to the machines' time of day. Timers that are due by then fire."),
                 HttpMethod.Put, _ => "clock/confirmation", async (coordinator, _, path, cancellation) =>
                 {
-                    var before = await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.Clocks, cancellation);
+                    var before = await coordinator.AskAsync<Clocks>(HttpMethod.Put, path, null, cancellation);
                     return $"The world's time went from {before.WorldTime:u} to {before.MeshTime:u}. Lifetimes are unchanged.";
                 }),
         };
@@ -123,13 +125,12 @@ internal static class CoordinatorCommands
 
         Command Listing(Command command, string path, string none) =>
             Asking(command.Asking([Showing.Json]), async (coordinator, parsed, cancellation) => output.Show(
-                parsed, await coordinator.ReadAsync(path, OpsJson.Default.IReadOnlyListPart, cancellation),
-                OpsJson.Default.IReadOnlyListPart, parts => CoordinatorTables.Of(parts, none)));
+                parsed, await coordinator.ReadAsync<IReadOnlyList<Part>>(path, cancellation), parts => CoordinatorTables.Of(parts, none)));
 
         Command Switching(Command command, HttpMethod method) =>
             Changing(command, method, parsed => $"handlers/{Escaped(parsed, handler)}/off", async (coordinator, _, path, cancellation) =>
             {
-                var changed = await coordinator.AskAsync(method, path, null, OpsJson.Default.IReadOnlyListPart, cancellation);
+                var changed = await coordinator.AskAsync<IReadOnlyList<Part>>(method, path, null, cancellation);
                 return string.Join(' ', changed.Select(one => $"{one.Id} is {one.Detail}."));
             });
 
@@ -169,7 +170,7 @@ internal static class CoordinatorCommands
             return regions;
 
         using var gateway = MeshApi.OfGateway(parsed);
-        var closures = (await gateway.ReadAsync("mesh", OpsJson.Default.MeshReport, cancellation)).Regions.ToLookup(one => one.Id, one => one.Closed);
+        var closures = (await gateway.ReadAsync<MeshReport>("mesh", cancellation)).Regions.ToLookup(one => one.Id, one => one.Closed);
         return [.. regions.Select(region => closures[region.Id].FirstOrDefault() is { } closed ? region with { Open = false, Closed = closed } : region)];
     }
 

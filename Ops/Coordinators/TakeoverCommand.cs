@@ -92,7 +92,7 @@ internal static class TakeoverCommand
             try
             {
                 if (isLastTry || (state.IsReady && (state.IsActiveMeshSilent || !needsSilence)))
-                    return await coordinator.AskAsync(HttpMethod.Put, path, null, OpsJson.Default.Takeover, cancellation, TakeoverTimeMax);
+                    return await coordinator.AskAsync<Takeover>(HttpMethod.Put, path, null, cancellation, TakeoverTimeMax);
             }
             catch (CommandException refusal) when (!isLastTry && (refusal.Status == HttpStatusCode.Conflict || IsUnanswered(refusal)))
             {
@@ -107,7 +107,7 @@ internal static class TakeoverCommand
         {
             try
             {
-                return await coordinator.ReadAsync("standby", OpsJson.Default.StandbyState, cancellation);
+                return await coordinator.ReadAsync<StandbyState>("standby", cancellation);
             }
             catch (CommandException failure) when (tries < TriesMax && IsUnanswered(failure))
             {
@@ -164,7 +164,7 @@ internal static class TakeoverCommand
     {
         try
         {
-            return await coordinator.ReadAsync("regions", OpsJson.Default.IReadOnlyListRegion, cancellation);
+            return await coordinator.ReadAsync<IReadOnlyList<Region>>("regions", cancellation);
         }
         catch (CommandException)
         {

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
@@ -32,7 +31,7 @@ internal static class ShowCommands
             var file = await PlayerRows.ReadAsync(database, id, cancellation)
                 ?? throw new CommandException(ExitCode.Refused, $"Player {id:x16} does not exist.");
             var state = file.State ?? throw new CommandException(ExitCode.Refused, $"{file.Name} has not played yet.");
-            output.Show(parsed, StoredState.Of(file, state, world), OpsJson.Default.StoredState, StateTables.Details);
+            output.Show(parsed, StoredState.Of(file, state, world), StateTables.Details);
         });
     }
 
@@ -55,7 +54,7 @@ internal static class ShowCommands
             var body = (await search.RunAsync(database, cancellation)).MaxBy(body => body.Decode().Revision)
                 ?? throw new CommandException(
                     ExitCode.Refused, $"No checkpoint has the entity {search.Id:x16}. It is gone, or not saved yet.");
-            output.Show(parsed, StoredState.Of(body, world), OpsJson.Default.StoredState, StateTables.Details);
+            output.Show(parsed, StoredState.Of(body, world), StateTables.Details);
         });
     }
 
@@ -81,7 +80,7 @@ internal static class ShowCommands
                 .. bodies.OrderBy(body => search.Near?.Centre.DistanceMetres(body.Place)).ThenBy(body => (ulong)body.Id)
                     .Take(parsed.GetValue(top) ?? TopDefault).Select(body => StoredState.Of(body, world)),
             ];
-            output.Show(parsed, shown, OpsJson.Default.IReadOnlyListStoredState, StateTables.List);
+            output.Show(parsed, shown, StateTables.List);
             if (shown.Count < bodies.Count)
                 errors.Say($"These are {shown.Count} of {bodies.Count}. --top shows more.");
         });

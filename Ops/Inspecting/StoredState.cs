@@ -1,5 +1,4 @@
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Storage;
 

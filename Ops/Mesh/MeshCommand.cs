@@ -13,6 +13,6 @@ internal static class MeshCommand
             .Running(errors, async (parsed, cancellation) =>
             {
                 using var gateway = MeshApi.OfGateway(parsed);
-                output.Show(parsed, await gateway.ReadAsync("mesh", OpsJson.Default.MeshReport, cancellation), OpsJson.Default.MeshReport, MeshTables.Of);
+                output.Show(parsed, await gateway.ReadAsync<MeshReport>("mesh", cancellation), MeshTables.Of);
             });
 }

@@ -51,7 +51,7 @@ internal static class StuckCommands
         if (groups.Count == 0 && !parsed.GetValue(Showing.Json))
             output.Say("Nothing is stuck.");
         else
-            output.Show(parsed, groups, OpsJson.Default.IReadOnlyListStuckGroup, Table);
+            output.Show(parsed, groups, Table);
     }
 
     private static async Task CancelAsync(ParseResult parsed, IAnsiConsole output, CancellationToken cancellation)

@@ -57,7 +57,7 @@ internal static class KeyCommands
             {
                 await using var database = Database.Of(parsed).Source();
                 var keys = await ApiKeyRows.ListAsync(database, cancellation);
-                output.Show(parsed, keys, OpsJson.Default.IReadOnlyListApiKeyRow, Table);
+                output.Show(parsed, keys, Table);
                 foreach (var key in keys.Where(key => key.UsedAt is not null && key.ExpiresAt - DateTime.UtcNow < ApiKeyRows.WarningTime))
                     errors.Say($"Warning: the key {key.Id} ({key.Name}) is valid only until {key.ExpiresAt:u}. Replace and remove it.");
             }),

@@ -26,7 +26,7 @@ internal static partial class GiveCommand
         {
             var grants = parsed.GetValue(items) is [_, ..] words
                 ? [await GiveAsync(gateway, Parse(string.Join(' ', words)), KeyOf(parsed.GetValue(key)), parsed, cancellation)]
-                : await gateway.ReadAsync(PlayerRoute.Of(parsed, "mail"), OpsJson.Default.MailReplyArray, cancellation);
+                : await gateway.ReadAsync<MailReply[]>(PlayerRoute.Of(parsed, "mail"), cancellation);
             foreach (var grant in grants)
                 output.Say(Describe(PlayerRoute.Player(parsed), grant));
             if (grants.Length == 0)
@@ -71,9 +71,9 @@ internal static partial class GiveCommand
         var route = PlayerRoute.Of(parsed, $"mail/{key}");
         try
         {
-            using var body = JsonContent.Create(new MailRequest(items), OpsJson.Default.MailRequest);
-            await gateway.AskAsync(HttpMethod.Put, route, body, OpsJson.Default.MailReply, cancellation);
-            return await Waiting.UntilAsync(parsed, () => gateway.ReadAsync(route, OpsJson.Default.MailReply, cancellation), IsDelivered, cancellation);
+            using var body = JsonContent.Create(new MailRequest(items), options: OpsJson.Options);
+            await gateway.AskAsync<MailReply>(HttpMethod.Put, route, body, cancellation);
+            return await Waiting.UntilAsync(parsed, () => gateway.ReadAsync<MailReply>(route, cancellation), IsDelivered, cancellation);
         }
         catch (CommandException problem) when (problem.Code == ExitCode.Unreachable)
         {

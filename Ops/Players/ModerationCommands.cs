@@ -30,7 +30,7 @@ internal static class ModerationCommands
             .AskingGateway(errors, async (gateway, parsed, cancellation) =>
             {
                 using var order = Order(parsed, end: null);
-                var reply = await gateway.AskAsync(HttpMethod.Post, PlayerRoute.Of(parsed, "kick"), order, OpsJson.Default.KickedReply, cancellation);
+                var reply = await gateway.AskAsync<KickedReply>(HttpMethod.Post, PlayerRoute.Of(parsed, "kick"), order, cancellation);
                 output.Say(reply.WasPlaying ? $"Kicked {PlayerRoute.Player(parsed)}." : $"{PlayerRoute.Player(parsed)} is not playing.");
             });
 
@@ -39,7 +39,7 @@ internal static class ModerationCommands
             {
                 var end = EndOf(parsed, time, isRequired: true);
                 using var order = Order(parsed, end);
-                await gateway.AskAsync(HttpMethod.Put, PlayerRoute.Of(parsed, "ban"), order, OpsJson.Default.KickedReply, cancellation);
+                await gateway.AskAsync<KickedReply>(HttpMethod.Put, PlayerRoute.Of(parsed, "ban"), order, cancellation);
                 output.Say($"Banned {PlayerRoute.Player(parsed)} {End(end)}.");
             });
 
@@ -50,9 +50,7 @@ internal static class ModerationCommands
         });
 
         yield return new Command("bans", "Lists the bans that are in force.") { Showing.Json }.AskingGateway(errors, async (gateway, parsed, cancellation) =>
-            output.Show(
-                parsed, await gateway.ReadAsync("admin/bans", OpsJson.Default.BansReply, cancellation), OpsJson.Default.BansReply,
-                reply => Table("Banned", reply.Bans)));
+            output.Show(parsed, await gateway.ReadAsync<BansReply>("admin/bans", cancellation), reply => Table("Banned", reply.Bans)));
 
         yield return new Command("mute", "Stops a player's chat; without --for or --until, permanently.") { PlayerRoute.Name, Reason, For, Until, Forever }
             .AskingGateway(errors, async (gateway, parsed, cancellation) =>
@@ -70,16 +68,14 @@ internal static class ModerationCommands
         });
 
         yield return new Command("mutes", "Lists the mutes that are in force.") { Showing.Json }.AskingGateway(errors, async (gateway, parsed, cancellation) =>
-            output.Show(
-                parsed, await gateway.ReadAsync("admin/mutes", OpsJson.Default.MutesReply, cancellation), OpsJson.Default.MutesReply,
-                reply => Table("Muted", reply.Mutes)));
+            output.Show(parsed, await gateway.ReadAsync<MutesReply>("admin/mutes", cancellation), reply => Table("Muted", reply.Mutes)));
     }
 
     public static Command ResetPassword(IAnsiConsole output, IAnsiConsole errors) =>
         new Command("reset-password", "Prints a new random password once, ends all logins and unlinks all identities. Needs an admin key.")
             { PlayerRoute.Name }
             .AskingGateway(errors, async (gateway, parsed, cancellation) => output.Say(
-                (await gateway.AskAsync(HttpMethod.Post, PlayerRoute.Of(parsed, "password"), null, OpsJson.Default.PasswordReply, cancellation)).Password));
+                (await gateway.AskAsync<PasswordReply>(HttpMethod.Post, PlayerRoute.Of(parsed, "password"), null, cancellation)).Password));
 
     // Null for permanent.
     private static DateTimeOffset? EndOf(ParseResult parsed, TimeProvider time, bool isRequired) =>
@@ -93,7 +89,7 @@ internal static class ModerationCommands
         };
 
     private static JsonContent Order(ParseResult parsed, DateTimeOffset? end) =>
-        JsonContent.Create(new ModerationOrder(parsed.GetRequiredValue(Reason), end), OpsJson.Default.ModerationOrder);
+        JsonContent.Create(new ModerationOrder(parsed.GetRequiredValue(Reason), end), options: OpsJson.Options);
 
     private static string End(DateTimeOffset? end) =>
         end is { Year: < PermanentYear } at ? at.UtcDateTime.ToString("'until' yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture) : "permanently";

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 

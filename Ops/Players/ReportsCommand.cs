@@ -45,7 +45,7 @@ internal static class ReportsCommand
             var world = await WorldLookup.OpenAsync(database, SchemaStep.Reports, cancellation);
             if (wanted is { } one)
             {
-                output.Show(parsed, await ReadAsync(database, world, one, cancellation), OpsJson.Default.ReportWithChat, Details);
+                output.Show(parsed, await ReadAsync(database, world, one, cancellation), Details);
                 return;
             }
 
@@ -59,7 +59,7 @@ internal static class ReportsCommand
             ];
             var reports = await database.ReadRowsAsync(ReportsSql.Newest, search, StoredReport.Read, cancellation);
             var names = await world.PlayerNamesAsync(reports.SelectMany(row => new[] { row.Reporter, row.Reported }), cancellation);
-            output.Show(parsed, reports.ConvertAll(report => Entry(report, names)), OpsJson.Default.IReadOnlyListReportEntry, Table);
+            output.Show(parsed, reports.ConvertAll(report => Entry(report, names)), Table);
             if (reports.Count == count)
                 errors.Say($"These are the newest {count} reports. --top and --before show more.");
         });

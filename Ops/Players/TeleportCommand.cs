@@ -27,7 +27,7 @@ internal static class TeleportCommand
             var route = PlayerRoute.Of(parsed, "teleport");
             var order = parsed.GetValue(destination) is [_, ..] words
                 ? await OrderAsync(gateway, route, Destination(string.Join(' ', words)), parsed, cancellation)
-                : await gateway.ReadAsync(route, OpsJson.Default.TeleportReply, cancellation);
+                : await gateway.ReadAsync<TeleportReply>(route, cancellation);
             output.Say(Describe(PlayerRoute.Player(parsed), order));
         });
     }
@@ -38,10 +38,10 @@ internal static class TeleportCommand
 
     private static async Task<TeleportReply> OrderAsync(MeshApi gateway, string route, PlayerPlace? place, ParseResult parsed, CancellationToken cancellation)
     {
-        using var body = JsonContent.Create(new TeleportRequest(place?.X, place?.Y, place?.Z), OpsJson.Default.TeleportRequest);
-        var order = await gateway.AskAsync(HttpMethod.Post, route, body, OpsJson.Default.TeleportReply, cancellation);
+        using var body = JsonContent.Create(new TeleportRequest(place?.X, place?.Y, place?.Z), options: OpsJson.Options);
+        var order = await gateway.AskAsync<TeleportReply>(HttpMethod.Post, route, body, cancellation);
         var latest = await Waiting.UntilAsync(
-            parsed, () => gateway.ReadAsync(route, OpsJson.Default.TeleportReply, cancellation), now => now.Id != order.Id || now.FinishedAt is not null,
+            parsed, () => gateway.ReadAsync<TeleportReply>(route, cancellation), now => now.Id != order.Id || now.FinishedAt is not null,
             cancellation);
         return latest.Id == order.Id
             ? latest

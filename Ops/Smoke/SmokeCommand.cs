@@ -75,7 +75,8 @@ internal static class SmokeCommand
         using var http = Http(handler, gateway);
         for (var tries = 1; ; tries++)
         {
-            using var request = new HttpRequestMessage(HttpMethod.Delete, "v1/account") { Content = JsonContent.Create(account, OpsJson.Default.SmokeAccount) };
+            using var body = JsonContent.Create(account, options: OpsJson.Options);
+            using var request = new HttpRequestMessage(HttpMethod.Delete, "v1/account") { Content = body };
             using var answer = await http.SendAsync(request, cancellation);
             if (answer.IsSuccessStatusCode)
                 return;

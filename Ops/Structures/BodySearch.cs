@@ -1,6 +1,5 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Structures;

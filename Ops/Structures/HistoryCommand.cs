@@ -51,7 +51,7 @@ internal static class HistoryCommand
             };
             await using var connection = await database.OpenConnectionAsync(cancellation);
             var events = await search.RunAsync(connection, cancellation);
-            output.Show(parsed, await NameAsync(events, world, cancellation), OpsJson.Default.IReadOnlyListHistoryEntry, Table);
+            output.Show(parsed, await NameAsync(events, world, cancellation), Table);
             if (events.Count == search.Top)
                 errors.Say($"These are the newest {search.Top} events. --top and --before show more.");
         });

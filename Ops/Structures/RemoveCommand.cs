@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 

@@ -1,7 +1,6 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Structures;

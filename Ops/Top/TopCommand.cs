@@ -38,7 +38,7 @@ internal static class TopCommand
                 }
 
                 output.Show(
-                    parsed, await TopReport.ReadAsync(gateway, coordinators, cancellation), OpsJson.Default.TopReport,
+                    parsed, await TopReport.ReadAsync(gateway, coordinators, cancellation),
                     report => TopTables.Of(report, order, output.Profile.Height));
             });
     }

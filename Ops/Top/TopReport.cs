@@ -13,11 +13,11 @@ internal sealed record TopReport(MeshReport Mesh, IReadOnlyList<Server> Servers,
     /// <summary>Asks for it. Which alerts fire is not always known: there may be no AlertManager.</summary>
     public static async Task<TopReport> ReadAsync(MeshApi gateway, MeshApi coordinators, CancellationToken cancellation)
     {
-        var mesh = await gateway.ReadAsync("mesh", OpsJson.Default.MeshReport, cancellation);
-        var servers = await coordinators.ReadAsync("servers", OpsJson.Default.IReadOnlyListServer, cancellation);
+        var mesh = await gateway.ReadAsync<MeshReport>("mesh", cancellation);
+        var servers = await coordinators.ReadAsync<IReadOnlyList<Server>>("servers", cancellation);
         try
         {
-            return new TopReport(mesh, servers, await gateway.ReadAsync("alerts", OpsJson.Default.IReadOnlyListAlert, cancellation));
+            return new TopReport(mesh, servers, await gateway.ReadAsync<IReadOnlyList<Alert>>("alerts", cancellation));
         }
         catch (CommandException problem)
         {

@@ -31,7 +31,7 @@ internal static class TraceCommands
                 var steps = await ReadAsync(database, parsed.GetRequiredValue(whose).Trim(), cancellation);
                 if (steps.Count == 0)
                     throw new CommandException(ExitCode.Refused, $"No transfer found for {parsed.GetRequiredValue(whose)}. Transfers are kept for 30 days.");
-                output.Show(parsed, steps, OpsJson.Default.IReadOnlyListTransferStep, Table);
+                output.Show(parsed, steps, Table);
             }),
         };
     }

@@ -14,7 +14,7 @@ public sealed class CapacityCommandTests
     {
         var run = await RunAsync("--players", players, "--players-per-server", perServer, "--json");
 
-        Assert.Equal(servers, JsonSerializer.Deserialize(run.Output, OpsJson.Default.CapacityPlan)!.GameServers);
+        Assert.Equal(servers, JsonSerializer.Deserialize<CapacityPlan>(run.Output, OpsJson.Options)!.GameServers);
     }
 
     /// <summary>Half of 222 Mbit/s for 720 hours are 35,964 GB.</summary>

@@ -131,7 +131,7 @@ public sealed class TypedArgumentsTests(BackedUpWorld world) : IClassFixture<Bac
         var run = new LocalRun(Environment.ProcessId, new Uri(gateway.Address), Nowhere, "127.0.0.1:1", "the mesh secret", "");
         await File.WriteAllTextAsync(
             Path.Combine(Directory.CreateDirectory(Path.Combine(checkout, ".data", "secrets")).FullName, "run.json"),
-            JsonSerializer.Serialize(run, OpsJson.Default.LocalRun));
+            JsonSerializer.Serialize(run, OpsJson.Options));
 
         await using var ops = ChildProcess.Start(
             Directory.CreateDirectory(Path.Combine(checkout, "docs")).FullName, ["dotnet", typeof(LocalRun).Assembly.Location, "bans"],

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using PlanetarySurvival.Ops.Inspecting;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Structures;
 using PlanetarySurvival.Simulation.State;
@@ -54,7 +55,7 @@ public sealed class ShowCommandsTests(BackedUpWorld worlds) : IClassFixture<Back
 
         var run = await world.OpsAsync(["show", "entities", .. selection, "--json"]);
 
-        var listed = JsonSerializer.Deserialize(run.Output, OpsJson.Default.IReadOnlyListStoredState)!;
+        var listed = JsonSerializer.Deserialize<IReadOnlyList<StoredState>>(run.Output, OpsJson.Options)!;
         Assert.Equal(ids, string.Join(' ', listed.Select(one => one.Id[^2..])));
     }
 

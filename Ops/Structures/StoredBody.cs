@@ -6,7 +6,7 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 
-namespace PlanetarySurvival.Ops.Players;
+namespace PlanetarySurvival.Ops.Structures;
 
 /// <summary>A row of <c>region_lumps</c> that is no message.</summary>
 /// <param name="Id">The body's id.</param>
@@ -23,7 +23,7 @@ internal sealed record StoredBody(long Id, BodyKind Kind, int Type, PlayerPlace 
     /// <summary>The row's bytes, if the search has kept them.</summary>
     public byte[]? State { get; init; }
 
-    /// <summary>The row's <c>region</c>, if a <see cref="Structures.BodySearch"/> has found it.</summary>
+    /// <summary>The row's <c>region</c>, if a <see cref="BodySearch"/> has found it.</summary>
     public long Cell { get; init; }
 
     public static async Task<List<StoredBody>> StructuresOfAsync(NpgsqlDataSource database, long player, CancellationToken cancellation)
