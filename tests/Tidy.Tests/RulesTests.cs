@@ -154,6 +154,18 @@ public class RulesTests
         ("Gateway/C/Third.cs", $"namespace PlanetarySurvival.Gateway.C;\n{use}"),
         ("Gateway/Root.cs", "using PlanetarySurvival.Gateway.A;\ninternal sealed class Root;"));
 
+    [Theory]
+    [InlineData("First first;", true)]
+    [InlineData("Shared.First first;", true)]
+    [InlineData("var twice = 1.Twice();", true)]
+    [InlineData("enum Order { First = 1 }", false)]
+    [InlineData("int First { get; } = list.First();", false)]
+    public void A_cycle_is_found_between_folders_that_share_a_namespace(string code, bool isUse) => Assert.Equal(
+        isUse ? 1 : 0,
+        LayerRules.FolderCycles(SourceTree.Of(
+            ("libraries/Any/A/First.cs", "namespace Any.Shared;\nclass First : Second { public static int Twice(this int x) => 2 * x; }"),
+            ("libraries/Any/B/Second.cs", $"namespace Any.Shared;\nclass Second {{ {code} }}"))).Count());
+
     [Fact]
     public void A_namespace_that_would_hide_a_cycle_is_found() => AssertFound(
         LayerRules.FolderCycles,

@@ -6,7 +6,10 @@ namespace PlanetarySurvival.Tidy.Tests.Rules;
 /// <summary>The folders of a project depend on each other in one direction, and a table's SQL is in one project.</summary>
 public static partial class LayerRules
 {
+    // In these projects each folder is a namespace, and the files at the root form no cycle either.
     private static readonly string[] LayeredProjects = ["PlanetarySurvival.Simulation", "GameServer", "MeshCoordinator", "Gateway"];
+
+    private static readonly string[] UncheckedProjects = ["tests", "samples", "PlanetarySurvival.Client"];
 
     // History, diagnostics, checks at start, and polls that write nothing of the world.
     private static readonly string[] NeedNoIsolation =
@@ -15,26 +18,26 @@ public static partial class LayerRules
         "RemovalOrders", "RevisionMirror", "StandbyCheck", "TransferLog",
     ];
 
-    /// <summary>
-    /// A node is a project's top-level folder with its subfolders, or a file at its root. A folder is a namespace, so code can only reach it by a using
-    /// directive or a qualified name. A type at the root is visible everywhere, so any mention counts.
-    /// </summary>
+    /// <summary>A node is a project's top-level folder with its subfolders, or a file at its root.</summary>
     public static IEnumerable<Problem> FolderCycles(SourceTree tree)
     {
-        foreach (var project in LayeredProjects)
+        foreach (var project in tree.CSharp.GroupBy(file => file.Parts[0]).Where(project => !UncheckedProjects.Contains(project.Key)))
         {
-            var nodes = tree.CSharp.Where(file => file.Parts[0] == project).ToLookup(file => file.Parts[1]);
-            var root = "PlanetarySurvival." + project.Split('.')[^1];
-            var mentions = nodes.ToDictionary(node => node.Key, node => MentionOf(root, node));
-            var uses = nodes.ToDictionary(node => node.Key, node => mentions.Keys.Where(other => other != node.Key && Uses(node, mentions[other])).ToArray());
-            foreach (var node in nodes.Where(node => !node.Key.EndsWith(".cs", StringComparison.Ordinal)))
+            var nodes = project.ToLookup(file => file.Parts[1]);
+            var root = "PlanetarySurvival." + project.Key.Split('.')[^1];
+            var isLayered = LayeredProjects.Contains(project.Key);
+            var mentions = nodes.ToDictionary(node => node.Key, node => MentionOf($"{root}.{node.Key}", node, project));
+            var uses = nodes.ToDictionary(
+                node => node.Key, node => mentions.Keys.Where(other => other != node.Key && Uses(node, mentions[other])).ToArray());
+            foreach (var node in nodes.Where(node => isLayered && IsFolder(node.Key)))
             {
-                foreach (var file in node.Where(file => !file.Text.Contains($"namespace {root}.{node.Key};", StringComparison.Ordinal)))
+                foreach (var file in node.Where(file => !Declares(file, $"{root}.{node.Key}")))
                     yield return new(file.Path, 1, $"The namespace must be {root}.{node.Key}.");
             }
 
-            if (uses.Keys.Select(node => CycleThrough(node, uses)).OfType<string[]>().MinBy(cycle => cycle.Length) is { } shortest)
-                yield return new(project, 1, $"These folders form a cycle: {string.Join(" -> ", shortest)}.");
+            var cycles = uses.Keys.Where(node => isLayered || IsFolder(node)).Select(node => CycleThrough(node, uses)).OfType<string[]>();
+            if (cycles.MinBy(cycle => cycle.Length) is { } shortest)
+                yield return new(project.Key, 1, $"These folders form a cycle: {string.Join(" -> ", shortest)}.");
         }
     }
 
@@ -55,15 +58,31 @@ public static partial class LayerRules
         from match in ImplicitStatement().Matches(file.Text)
         select new Problem(file.Path, file.LineAt(match.Index), "Use RunSerializableAsync, ReadRowsAsync or ChangeRowsAsync.");
 
-    private static Regex MentionOf(string root, IGrouping<string, SourceFile> node)
+    /// <summary>
+    /// Code can reach a folder that is exactly one namespace only by a using directive or a qualified name. Of any other node, each mention
+    /// of a type or an extension method counts, unless it declares or assigns a member of that name.
+    /// </summary>
+    private static Regex MentionOf(string space, IGrouping<string, SourceFile> node, IEnumerable<SourceFile> project)
     {
-        var types = string.Join('|', node.SelectMany(file => TopLevelType().Matches(file.Text)).Select(match => match.Groups[1].Value).Append("(?!)"));
-        return new Regex(node.Key.EndsWith(".cs", StringComparison.Ordinal)
-            ? $@"(?<![\w.])(?:{types})\b"
-            : $@"\b{Regex.Escape(root)}\.{node.Key}\b|\b{node.Key}\.(?:{types})\b");
+        var types = Names(TopLevelType());
+        return new Regex(project.Where(file => Declares(file, space)).SequenceEqual(node)
+            ? $@"\b{Regex.Escape(space)}\b|\b{node.Key}\.(?:{types})\b"
+            : $@"(?:(?<![\w.])|\b(?:{Names(NamespaceEnd())})\.)(?:{types})\b(?! = | {{ get)|\.(?:{Names(ExtensionMethod())})[(<]");
+
+        string Names(Regex declaration) => string.Join('|', NamesIn(node, declaration).Distinct().Append("(?!)"));
     }
 
-    private static bool Uses(IEnumerable<SourceFile> files, Regex mention) => files.Any(file => mention.IsMatch(string.Join('\n', file.CodeLines)));
+    private static bool IsFolder(string node) => !node.EndsWith(".cs", StringComparison.Ordinal);
+
+    private static bool Declares(SourceFile file, string space) => file.Text.Contains($"namespace {space};", StringComparison.Ordinal);
+
+    // A node's own type hides another of the same name.
+    private static bool Uses(IEnumerable<SourceFile> files, Regex mention) => files
+        .SelectMany(file => mention.Matches(string.Join('\n', file.CodeLines)))
+        .Any(match => !NamesIn(files, TopLevelType()).Contains(match.Value));
+
+    private static IEnumerable<string> NamesIn(IEnumerable<SourceFile> files, Regex declaration) =>
+        files.SelectMany(file => declaration.Matches(file.Text)).Select(match => match.Groups[1].Value);
 
     /// <summary>A shortest cycle through a node, by breadth-first search; null if there is none.</summary>
     private static string[]? CycleThrough(string start, Dictionary<string, string[]> uses)
@@ -82,6 +101,12 @@ public static partial class LayerRules
 
     [GeneratedRegex(@"^(?:[a-z]+ )*(?:class|struct|interface|enum|record) ([A-Z]\w*)", RegexOptions.Multiline)]
     private static partial Regex TopLevelType();
+
+    [GeneratedRegex(@"^namespace (?:\w+\.)*(\w+)", RegexOptions.Multiline)]
+    private static partial Regex NamespaceEnd();
+
+    [GeneratedRegex(@"\b(?:public|internal) static [^=\n]*? (\w+)(?:<\w+(?:, \w+)*>)?\(\s*this ")]
+    private static partial Regex ExtensionMethod();
 
     [GeneratedRegex(@"\b(?:FROM|INTO|UPDATE|JOIN)\s+(?:public\.)?(?<table>[a-z_]+)\b(?![.(])")]
     private static partial Regex TableInStatement();
