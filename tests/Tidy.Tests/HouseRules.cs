@@ -1,3 +1,4 @@
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.Tidy.Tests.Rules;
 using PlanetarySurvival.Tidy.Tests.Sources;
 
@@ -62,6 +63,12 @@ public class HouseRules
 
     [Fact]
     public void Lines_fit_the_screen() => AssertKept(CodeRules.LongLines);
+
+    [Theory]
+    [InlineData(".editorconfig", "max_line_length = ")]
+    [InlineData("CONTRIBUTING.md", "A line of C# has at most ")]
+    public void The_stated_line_limit_is_the_enforced_one(string file, string words) =>
+        Assert.Contains($"{words}{CodeRules.LineLengthMax}", File.ReadAllText(Path.Combine(SourceRoot.Find(), file)));
 
     [Fact]
     public void Nothing_is_indented_by_tabs() => AssertKept(CodeRules.Tabs);

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Tidy.Tests.Rules;
 /// <summary>Nothing unfinished, nothing swallowed, nothing too wide.</summary>
 public static partial class CodeRules
 {
-    private const int LineLengthMax = 160;
+    public const int LineLengthMax = 160;
 
     // These rules' own words are no breach of them.
     private static IEnumerable<SourceFile> Sources(SourceTree tree) =>
