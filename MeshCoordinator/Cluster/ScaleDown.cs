@@ -39,7 +39,7 @@ internal sealed class ScaleDown(ClusterOptions options)
         // Pods that have not come, for want of a node, bear nothing and hinder nothing.
         var staying = state.Servers.Values.Where(server => OrdinalOf(server.Name) < replicas - 1).ToArray();
         if (staying.Length < options.ServersMin || state.BalancingPaused ||
-            staying.Any(server => server.State != ServerState.Ready || reports.Exclusions.ContainsKey(server.Name)))
+            staying.Any(server => server.State != ServerState.Ready || reports.Measures.Exclusions.ContainsKey(server.Name)))
             return false;
 
         var loads = state.Servers.Values.Where(server => server.IsLive).Select(server => reports.Of(server.Incarnation)?.Load ?? default).ToArray();
@@ -56,7 +56,8 @@ internal sealed class ScaleDown(ClusterOptions options)
         (state.Servers.GetValueOrDefault(name) is not { IsLive: true } server ||
             (server.State == ServerState.Draining && reports.Of(server.Incarnation) is { Load.Players: 0, Held.IsEmpty: true })) &&
         state.Regions.Values.All(region =>
-            region.Owner.Server != name && region.Backup?.Server != name && region.Open && (region.BackupSynced || region.Retiring));
+            region.Owner.Server != name && region.Backup?.Server != name && region.Open &&
+            (region.BackupSynced || region.Intent == RegionIntent.Retire));
 
     private static string NameOf(int ordinal) => string.Create(CultureInfo.InvariantCulture, $"{ClusterOptions.StatefulSet}-{ordinal}");
 

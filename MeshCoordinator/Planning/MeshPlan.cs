@@ -11,6 +11,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     // In the order of their names.
     private readonly Dictionary<IncarnationId, ServerShare> _shares = [];
     private readonly MeshState _committed = state;
+    private readonly HealingMeasures _measures = reports.Measures;
     private MeshState _state = state;
     private ReplicaChanges _replicas = reports.Changes;
 
@@ -64,12 +65,12 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     {
         foreach (var (id, server) in _state.Servers.Values.Where(server => server.IsLive).Select(server => (server.Incarnation, server)))
         {
-            var until = reports.Exclusions.GetValueOrDefault(server.Name)?.Until;
+            var until = _measures.Exclusions.GetValueOrDefault(server.Name)?.Until;
             _shares.Add(id, new ServerShare(server, reports.Of(id)?.Zone ?? "", reports.StrainOf(id))
             {
                 IsExcluded = until > now,
                 IsOnProbation = until <= now,
-                IsSetAside = reports.SetAside.Contains(server.Name),
+                IsSetAside = _measures.SetAside.Contains(server.Name),
             });
         }
 
@@ -98,7 +99,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (region.Settled && TryReshape(region))
                 continue;
 
-            if (region is { Retiring: true, OwnerGone: true, Reservation: null } && !IsNeeded(region.Id))
+            if (region is { Intent: RegionIntent.Retire, OwnerGone: true, Reservation: null } && !IsNeeded(region.Id))
             {
                 Do(new MeshCommand.Deactivate(region.Id, region.Epoch), region.Id, PlanReason.Quiet);
                 continue;
@@ -135,7 +136,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (IsFull)
                 return;
 
-            if (region.Retiring || region.OwnerGone || !_shares.ContainsKey(region.Owner.Incarnation))
+            if (region.Intent == RegionIntent.Retire || region.OwnerGone || !_shares.ContainsKey(region.Owner.Incarnation))
                 continue;
 
             var current = region.Backup is { } backup && reports.AreConnected(region.Owner, backup) ? ShareOf(backup) : null;
@@ -155,7 +156,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     private bool IsHandedOver(RegionRecord region) => region.BackupSynced && (!region.Open || reports.Held(region) is null);
 
     // The owner may be releasing already. With another replica, the region would then wait for the target's reserved lease (rule L8).
-    private bool MustFinishMove(RegionRecord region) => region.Moving && !CanPrepare(region);
+    private bool MustFinishMove(RegionRecord region) => region.Intent == RegionIntent.Move && !CanPrepare(region);
 
     /// <summary>
     /// Whether the server that holds everything acknowledged is only silent: the in-sync replica, or an owner that was just promoted. Any other server would
