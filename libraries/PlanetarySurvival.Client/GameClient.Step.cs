@@ -32,7 +32,8 @@ public sealed partial class GameClient
 
     private static double Ticks(TimeSpan time) => time.TotalSeconds * ProtocolLimits.TickRate;
 
-    private void Receive()
+    /// <summary>The simulator calls it before a step, so that its players choose their input by the newest state.</summary>
+    internal void Receive()
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         _clock.Step();
@@ -51,7 +52,7 @@ public sealed partial class GameClient
     {
         switch (message.IsEmpty ? MessageKind.None : (MessageKind)message[0])
         {
-            case MessageKind.Snapshot when connection.World.TryRead(message, out var snapshot):
+            case MessageKind.Snapshot when TryRead(connection.World, message, out var snapshot):
                 OnSnapshot(connection, snapshot);
                 break;
             case MessageKind.Welcome when Welcome.TryRead(message, out var welcome) && welcome.Player == Player:
@@ -91,7 +92,12 @@ public sealed partial class GameClient
                 Statistics.Malformed++;
                 break;
         }
+
+        Processed?.Invoke(connection, message);
     }
+
+    private bool TryRead(SeenWorld world, ReadOnlySpan<byte> message, out Snapshot own) =>
+        _seesOthers ? world.TryRead(message, out own) : world.TryReadOwn(message, out own);
 
     private void OnWelcome(ServerConnection connection, in Welcome welcome)
     {

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 
@@ -33,7 +32,7 @@ public sealed partial class GameClient
     internal uint Perform(Layout action, ReadOnlySpan<byte> payload, EntityId target, Hand hand = Hand.Right)
     {
         var encoded = GameAction.OfBytes(action, payload, target, hand, out var tail);
-        return Act(new ActionWish(PlayerActionKind.Game, hand, default, 0, Position, 0) { GameAction = encoded, Tail = tail });
+        return Perform(encoded, tail);
     }
 
     /// <summary>Sets <see cref="Origin"/> to the player's position, and places the views of this frame anew.</summary>

@@ -56,6 +56,7 @@ public sealed partial class GameClient : IDisposable
     private readonly NameCache _names;
     private readonly WorldGameCheck _worldGame;
     private readonly Func<Planet, VoxelField> _openGround;
+    private readonly bool _seesOthers;
 
     private ClientState _stateTold;
     private ClientProblem _warningTold = ClientProblem.None;
@@ -72,13 +73,18 @@ public sealed partial class GameClient : IDisposable
     /// <param name="options">The options; null for the defaults.</param>
     /// <param name="time">The clock, for tests; null for the system clock.</param>
     public GameClient(PlayerLogin login, GameClientOptions? options = null, TimeProvider? time = null)
+        : this(
+            new BackgroundRequests(login ?? throw new ArgumentNullException(nameof(login)), options ??= new()), options,
+            time ?? TimeProvider.System)
     {
-        ArgumentNullException.ThrowIfNull(login);
-        options ??= new GameClientOptions();
-        _clock = new AwakeClock(time ?? TimeProvider.System);
-        _session = new Session(login, options, Statistics, OnMessage);
+    }
+
+    internal GameClient(IGatewayRequests gateway, GameClientOptions options, TimeProvider time)
+    {
+        _clock = new AwakeClock(time);
+        _session = new Session(gateway, options, Statistics, OnMessage);
         SendToPrimary send = message => _session.Primary?.Send(message, Delivery.Reliable);
-        _chat = new ChatChannel(send);
+        _chat = new ChatChannel(send, options.Random);
         _report = new OpenReport(send);
         _components = new KnownComponents(options.Game);
         _surroundings = new Surroundings(_components);
@@ -86,10 +92,11 @@ public sealed partial class GameClient : IDisposable
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
         _sender = new InputSender(_inputs, _playback);
         _meter = new NetworkMeter(_inputs, _sender, _playback);
-        _names = new NameCache(login);
-        _worldGame = new WorldGameCheck(login, _components);
+        _names = new NameCache(gateway);
+        _worldGame = new WorldGameCheck(gateway, _components);
         _openGround = options.OpenGround;
-        Name = login.Name;
+        _seesOthers = options.SeesOthers;
+        Name = gateway.PlayerName;
     }
 
     /// <summary>Raised when <see cref="State"/> changes. <see cref="Problem"/> gives the cause.</summary>

@@ -1,4 +1,5 @@
 using System.Net;
+using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
@@ -55,6 +56,15 @@ public sealed class GameClientOptions
 
     /// <summary>Looks up the addresses of a host name.</summary>
     internal Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } = Dns.GetHostAddressesAsync;
+
+    /// <summary>Spreads the pauses between tries, and names the stream of chat lines.</summary>
+    internal Random Random { get; init; } = Random.Shared;
+
+    /// <summary>Replaces <see cref="Transport"/> with a simulated one. The client then opens no socket.</summary>
+    internal OpenConnection? OpenConnection { get; init; }
+
+    /// <summary>Whether the client decodes other players and bodies. The members of a simulated crowd save that time.</summary>
+    internal bool SeesOthers { get; init; } = true;
 
     /// <summary>The transport of the game traffic. The default is <see cref="GameTransport.Native"/>.</summary>
     public GameTransport Transport { get; init; }

@@ -16,7 +16,7 @@ internal sealed class AnswerLedger(WholeMesh mesh)
 
     public bool IsSettled => _open.Count == 0;
 
-    public void Made(SimulatedPlayer player, PlayerPath? path) => _open[(player.Id, player.Inputs)] = new Open(player, path, mesh.Time.Now);
+    public void Made(SimulatedPlayer player, PlayerPath path) => _open[(player.Id, player.Inputs)] = new Open(player, path, mesh.Time.Now);
 
     public void Answered(PlayerId player, uint input) => _open.Remove((player, input));
 
@@ -52,13 +52,13 @@ internal sealed class AnswerLedger(WholeMesh mesh)
         foreach (var (key, open) in _open)
         {
             var (player, path, since) = open;
-            if (path is not { Server.IsAlive: true, HasTimedOut: false } || !player.Has(path) || IsCutOff(player))
+            if (path is not { Process.IsAlive: true, HasTimedOut: false, IsClosed: false } || IsCutOff(player))
                 _open.Remove(key);
-            else if (key.Input > player.Last.SafeInput || path.Server is not { IsRunning: true, IsTicking: true } ||
-                mesh.Network.IsAnyCut(player.Name, path.Server.Name) || mesh.Time.Now < player.Link.CongestedUntil)
+            else if (key.Input > player.Last.SafeInput || path.Process is not { IsRunning: true, IsTicking: true } ||
+                mesh.Network.IsAnyCut(player.Name, path.Server) || mesh.Time.Now < player.Link.CongestedUntil)
                 _open[key] = open with { Since = mesh.Time.Now };
             else if (mesh.Time.Now - since > WaitMax)
-                mesh.Observer.Lost($"A1: {path.Server.Name} does not answer the action in input {key.Input} of {player.Name}");
+                mesh.Observer.Lost($"A1: {path.Server} does not answer the action in input {key.Input} of {player.Name}");
         }
     }
 
@@ -66,5 +66,5 @@ internal sealed class AnswerLedger(WholeMesh mesh)
     private bool IsCutOff(SimulatedPlayer player) => mesh.Servers.Values.Any(server => server != player.Server &&
         mesh.Network.IsAnyCut(player.Name, server.Name) && server.IsAlive && server.World.Players.ContainsKey(player.Id));
 
-    private sealed record Open(SimulatedPlayer Player, PlayerPath? Path, long Since);
+    private sealed record Open(SimulatedPlayer Player, PlayerPath Path, long Since);
 }

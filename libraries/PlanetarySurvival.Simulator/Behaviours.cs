@@ -44,12 +44,9 @@ internal static class Behaviours
         Role.Gatherer => new(0, 127, Heading(player), 0, PlayerButtons.Gather),
         Role.Digger => Dig(player, sequence),
         Role.Settler => Settle(player, sequence),
-        Role.Bot => player.Bot!.Components.Movement.Mark(player.Bot.Play(player.Bot)),
+        Role.Bot => player.Bot!.Play(player.Bot),
         _ => new(0, (sbyte)(sequence % 200 < 40 ? 127 : 0), (ushort)(sequence / 200 * 32768 + 16384), 0, 0, Build(player, sequence)),
     };
-
-    /// <summary>Stands in for an input of an earlier client.</summary>
-    public static PlayerInput Idle(SimulatedPlayer player) => new(0, 0, 0, 0, player.Role == Role.Gatherer ? PlayerButtons.Gather : 0);
 
     private static PlayerAction Build(SimulatedPlayer player, uint sequence)
     {
@@ -91,8 +88,8 @@ internal static class Behaviours
     // To and fro along x, just far enough beyond the border to be transferred.
     private static ushort Heading(SimulatedPlayer player)
     {
-        var x = player.Place.X / (double)WorldPosition.UnitsPerMetre;
-        if (Math.Abs(x) > TurnMetres && x * player.Last.Body.Velocity.X > 0 && player.Last.AppliedInput >= player.Turn.Input)
+        var x = player.Client.Position.X / (double)WorldPosition.UnitsPerMetre;
+        if (Math.Abs(x) > TurnMetres && x * player.Client.Body.Velocity.X > 0 && player.Inputs >= player.Turn.Input)
             player.Turn = ((ushort)(player.Turn.Yaw + 32768), player.Inputs + 20);
         return player.Turn.Yaw;
     }
@@ -103,9 +100,9 @@ internal static class Behaviours
         return (sequence / InputsPerAction % 5) switch
         {
             0 or 1 => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 12, x, -600, z, 0),
-            2 => new PlayerAction(PlayerActionKind.Drop, Hand.Left, Most(player.Last.Inventory), 1, x, 1200, z, 0),
+            2 => new PlayerAction(PlayerActionKind.Drop, Hand.Left, Most(player.Client.Inventory), 1, x, 1200, z, 0),
             3 => new PlayerAction(PlayerActionKind.Take, Hand.Right, default, 0, 0, 0, 0, player.NearestBody(_ => true)),
-            _ => new PlayerAction(PlayerActionKind.Fill, Hand.Left, Most(player.Last.Inventory), 10, x, 300, z, 0),
+            _ => new PlayerAction(PlayerActionKind.Fill, Hand.Left, Most(player.Client.Inventory), 10, x, 300, z, 0),
         };
     }
 

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
@@ -8,7 +7,7 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;
 
-/// <summary>What a simulated player's client knows. Nothing is predicted, so all of it is a round trip old.</summary>
+/// <summary>What a simulated player's <c>GameClient</c> knows. Its place and items are predicted; the rest is a round trip old.</summary>
 public sealed class Bot
 {
     private readonly SimulatedPlayer _player;
@@ -19,7 +18,6 @@ public sealed class Bot
         _player = player;
         _game = game;
         Play = play;
-        Components = new KnownComponents(game);
     }
 
     /// <summary>Its player.</summary>
@@ -29,20 +27,18 @@ public sealed class Bot
     public uint Tick => _player.Inputs + 1;
 
     /// <summary>Where its feet are.</summary>
-    public WorldPosition Place => _player.Place;
+    public WorldPosition Place => _player.Client.Position;
 
     /// <summary>The game's content.</summary>
     public GameContent Content => _game.Content;
 
     /// <summary>What it carries.</summary>
-    public Stock Items => new(_player.Last.Inventory, Components.Bag);
+    public Stock Items => _player.Client.Items;
 
     internal Func<Bot, PlayerInput> Play { get; }
 
-    internal KnownComponents Components { get; }
-
-    /// <summary>The tails of the actions that it has made, by input.</summary>
-    internal Dictionary<(uint Sequence, PlayerAction Action), byte[]> Tails { get; } = [];
+    /// <summary>The tails of the actions that it has made; the newest counts.</summary>
+    internal Dictionary<PlayerAction, byte[]?> Tails { get; } = [];
 
     /// <summary>Returns one of its own components.</summary>
     public TComponent Own<TComponent>()
@@ -55,7 +51,7 @@ public sealed class Bot
         where TComponent : unmanaged
     {
         var layout = _game.LayoutOf<TComponent>(Layout.Roles.Component);
-        return layout.Decode<TComponent>(ComponentBlock.Find(Components.Of(entity), layout.Number));
+        return layout.Decode<TComponent>(ComponentBlock.Find(_player.Client.Components.Of(entity), layout.Number));
     }
 
     /// <summary>Returns the nearest entity, structure or item drop in view with this name of its type or item; null if there is none.</summary>
@@ -94,13 +90,12 @@ public sealed class Bot
         where TAction : unmanaged
     {
         var encoded = GameAction.Of(_game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right, out var tail);
-        if (tail is not null)
-            Tails[(Tick, encoded)] = tail;
+        Tails[encoded] = tail;
         return encoded;
     }
 
     /// <summary>Returns the entity in one of its hands; none if that is empty.</summary>
-    public EntityId HeldIn(Hand hand) => HeldEntity.In(Components.Of(Id), hand, stackalloc byte[HeldEntity.PlayerBytes]).Id;
+    public EntityId HeldIn(Hand hand) => _player.Client.HeldIn(hand);
 
     /// <summary>
     /// Logs out once its inputs are acknowledged, and comes back with <see cref="Tick"/> at 1. It stays once the faults are over.

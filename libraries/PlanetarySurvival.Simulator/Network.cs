@@ -19,7 +19,7 @@ internal sealed class Network(Timeline time, Script? script)
 
     public bool HasCuts => _cuts.Count > 0;
 
-    public bool IsCut(string from, string to) => _cuts.ContainsKey((from, to));
+    public bool IsCut(string from, string to) => HasCuts && _cuts.ContainsKey((from, to));
 
     /// <summary>In either direction.</summary>
     public bool IsAnyCut(string one, string other) => IsCut(one, other) || IsCut(other, one);

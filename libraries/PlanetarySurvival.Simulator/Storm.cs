@@ -221,7 +221,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
     public void Ban()
     {
         var player = AnyPlayer();
-        player.BannedUntil = _time.Now + Lasting(Second, 6 * Second);
+        player.Gateway.BannedUntil = _time.Now + Lasting(Second, 6 * Second);
         Kick(player);
     }
 

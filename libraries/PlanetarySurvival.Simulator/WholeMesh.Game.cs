@@ -53,10 +53,7 @@ internal sealed partial class WholeMesh
         foreach (var (time, after) in Game.Skips)
             Time.After(Beginning + (long)after.TotalMicroseconds, () => Skip(time));
         foreach (var (index, (x, z, play, items)) in Game.Bots.Index())
-        {
-            var player = Join(FirstBot + (ulong)index, Role.Bot, ThinWorld.Beside(x, z), items);
-            player.Bot = new Bot(player, Game.Game, play);
-        }
+            Join(FirstBot + (ulong)index, Role.Bot, ThinWorld.Beside(x, z), items, play);
 
         foreach (var (index, (type, x, z)) in Game.Entities.Index())
         {

@@ -240,28 +240,7 @@ internal sealed partial class WholeMesh
         return options;
     }
 
-    public PlayerPath Connect(SimulatedPlayer player, GameServerProcess server) => new(this, player, server, ++_connections);
-
-    /// <summary>Where the gateway sends a player, as its <c>Whereabouts</c>: null while that is not certain.</summary>
-    public GameServerProcess? FindServerFor(SimulatedPlayer player)
-    {
-        var known = Coordinators[Time.Pick(CoordinatorCount)].Known;
-        var asked = known.Servers.Values.Where(server => server.IsLive).Select(server => Servers[server.Name]).ToArray();
-
-        // The hint in Redis may be missing.
-        if (Time.Chance(0.5) && Array.Find(asked, server => server.IsRunning && IsMoving(server) == false) is { } hinted)
-            return hinted;
-        if (!Database.Answers)
-            return null;
-
-        var cell = Database.Find(player.Id)!.Cell;
-        var owner = known.Regions.Values.FirstOrDefault(region => region.Id.Overlaps(cell))?.Owner.Server;
-        if (owner is null)
-            Array.Find(asked, server => server.IsRunning)?.Await(cell.Around(0));
-        return Array.Find(asked, server => server.Name == owner && server.IsRunning && IsMoving(server) != true);
-
-        bool? IsMoving(GameServerProcess server) => server.Status.Present.TryGetValue(player.Id, out var presence) ? presence.Moving : null;
-    }
+    public int NextConnection() => ++_connections;
 
     /// <summary>Some region is to be divided, or united with its siblings, if that can be.</summary>
     public void Reshape()
@@ -426,14 +405,14 @@ internal sealed partial class WholeMesh
         Join(id, role, place, new Stock(Behaviours.Kit(role)));
     }
 
-    public SimulatedPlayer Join(ulong id, Role role, WorldPosition place, in Stock kit = default)
+    public SimulatedPlayer Join(ulong id, Role role, WorldPosition place, in Stock kit = default, Func<Bot, PlayerInput>? play = null)
     {
         var (player, progress) = (new PlayerId(id), new Progress(0, ulong.MaxValue));
         var extension = new PlayerGameState { Bag = kit.Bag }.Extension;
         Database.Add(player, new Database.PlayerRow(0, 0, RegionId.At(place, RegionId.LevelMax), place, kit.Inventory, progress, extension));
         Ledger.Open(player, kit.Inventory, progress, extension);
         Matter.Give(kit);
-        Players.Add(new SimulatedPlayer(this, id, role));
+        Players.Add(new SimulatedPlayer(this, id, role, play));
         return Players[^1];
     }
 
@@ -453,9 +432,6 @@ internal sealed partial class WholeMesh
 
     private void TendInTime()
     {
-        foreach (var player in Players)
-            player.Tend();
-
         var servers = Servers.Values.ToArray();
         for (var i = 0; i < servers.Length; i++)
         {

@@ -23,8 +23,8 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     /// <summary>The item or recipe, if its number is 256 or higher; otherwise 0.</summary>
     public ushort WideNumber { get; init; }
 
-    /// <summary>Of a game action: all of it, since it has no position.</summary>
-    public PlayerAction GameAction { get; init; }
+    /// <summary>The whole action, if it does not depend on the position at which it is sent, like those of a game.</summary>
+    public PlayerAction Encoded { get; init; }
 
     /// <summary>Of a game action: its bytes beyond the first six; null if they are all zero.</summary>
     public byte[]? Tail { get; init; }
@@ -33,7 +33,7 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     public ActionView View { get; init; }
 
     /// <summary>Whether only a server that runs the game can read it.</summary>
-    public bool NeedsGame => Kind == PlayerActionKind.Game || WideNumber != 0;
+    public bool NeedsGame => Kind == PlayerActionKind.Game || WideNumber != 0 || Encoded.IsWide;
 
     /// <summary>A ball of ground. Throws if its radius cannot be sent.</summary>
     public static ActionWish Ball(PlayerActionKind kind, Hand hand, WorldPosition place, float radiusMetres, Material material)
@@ -59,6 +59,9 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
         ? new ActionWish(kind, hand, default, goods.Size, place, target) { WideNumber = goods.Id.Number }
         : new ActionWish(kind, hand, goods.Item, goods.Size, place, target);
 
+    public static ActionWish Of(in PlayerAction encoded, byte[]? tail) =>
+        new(encoded.Kind, encoded.Hand, default, 0, default, 0) { Encoded = encoded, Tail = tail };
+
     /// <summary>A recipe to follow some times. Throws if so often cannot be sent.</summary>
     public static ActionWish Craft(Recipe recipe, int times, WorldPosition place)
     {
@@ -75,7 +78,7 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     {
         var action = Kind switch
         {
-            PlayerActionKind.Game => GameAction,
+            _ when Encoded.Kind != PlayerActionKind.None => Encoded,
             PlayerActionKind.Trade => PlayerAction.Trade(new PlayerId(Target), new Goods(Item, Size), Asked),
             _ => new PlayerAction(Kind, Hand, Item, Size, Bounded(Place.X - feet.X), Bounded(Place.Y - feet.Y), Bounded(Place.Z - feet.Z), Target),
         };

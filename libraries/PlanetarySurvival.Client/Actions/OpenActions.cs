@@ -58,8 +58,7 @@ internal sealed class OpenActions
             if (open.Wish.NeedsGame && !runsGame)
                 return false;
 
-            var hand = open.Wish.Kind == PlayerActionKind.Game ? open.Wish.GameAction.Hand : open.Wish.Hand;
-            if (!_pace.TryAct(sequence, hand, allowsPairs: server.Extensions.HasFlag(ProtocolExtensions.TwoHands)))
+            if (!_pace.TryAct(sequence, open.Wish.Hand, allowsPairs: server.Extensions.HasFlag(ProtocolExtensions.TwoHands)))
                 return false;
 
             open.Sequence = sequence;

@@ -9,7 +9,7 @@ internal delegate void SendToPrimary(ReadOnlySpan<byte> message);
 /// <summary>
 /// The client's side of numbered chat. On each new server it repeats its own recent lines and asks for a replay of the others', and it drops duplicates.
 /// </summary>
-internal sealed class ChatChannel(SendToPrimary send)
+internal sealed class ChatChannel(SendToPrimary send, Random random)
 {
     /// <summary>Room for a server's longest replay and the lines that follow it.</summary>
     private const int HeardMax = 256;
@@ -24,7 +24,7 @@ internal sealed class ChatChannel(SendToPrimary send)
     private static readonly TimeSpan Overlap = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ReplayMax = TimeSpan.FromSeconds(30);
 
-    private readonly uint _stream = (uint)Random.Shared.Next();
+    private readonly uint _stream = (uint)random.Next();
     private readonly List<(NumberedSay Say, TimeSpan At)> _said = [];
     private readonly Dictionary<(PlayerId Player, uint Stream), (uint Number, TimeSpan At)> _newest = [];
     private readonly Queue<ChatLine> _heard = [];

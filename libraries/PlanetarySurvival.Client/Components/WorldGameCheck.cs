@@ -1,7 +1,7 @@
 namespace PlanetarySurvival.Client.Components;
 
 /// <summary>Asks the gateway which game the world runs, when the servers do not answer this client's hello. It is polled.</summary>
-internal sealed class WorldGameCheck(PlayerLogin login, KnownComponents components)
+internal sealed class WorldGameCheck(IGatewayRequests gateway, KnownComponents components)
 {
     /// <summary>A server that runs the game answers the hello within a round trip.</summary>
     private static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(3);
@@ -22,7 +22,7 @@ internal sealed class WorldGameCheck(PlayerLogin login, KnownComponents componen
 
         _dueAt ??= now + AnswerMax;
         if (_request is null && now >= _dueAt)
-            _request = Task.Run(() => login.GetGameNameAsync());
+            _request = gateway.GetGameNameAsync();
         if (_request is not { IsCompleted: true } answer)
             return;
 

@@ -10,6 +10,9 @@ internal delegate void MessageReceived(ServerConnection connection, ReadOnlySpan
 
 internal delegate void ConnectionEnded(ServerConnection connection, bool byServer, DenyReason deny);
 
+internal delegate ServerConnection OpenConnection(
+    ServerPlace place, ConnectReason reason, TimeSpan now, byte[] ticket, TrafficCount traffic);
+
 /// <summary>
 /// All connections of one client, driven by whoever polls it: no thread of its own. At most one connection a server.
 /// </summary>
@@ -24,7 +27,8 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
     // A handshake's cookie is bound to the source port, so a slow handshake needs the port for longer.
     private static readonly TimeSpan SilentHandshakeMax = TimeSpan.FromSeconds(2.5);
 
-    private readonly IDatagramSocket? _socket = options.Transport == GameTransport.LiteNetLib ? null : options.OpenSocket();
+    private readonly IDatagramSocket? _socket =
+        options is { Transport: GameTransport.LiteNetLib } or { OpenConnection: not null } ? null : options.OpenSocket();
     private readonly List<ServerConnection> _open = [];
     private readonly byte[] _received = new byte[TransportLimits.DatagramBytesMax + 1];
     private uint _lastNumber;
@@ -91,8 +95,8 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
             throw new InvalidOperationException($"A connection to {place.Server} at {place.Address} already exists.");
 
         place = place with { Ways = [.. place.Ways.OrderBy(way => way.Route is null).ThenBy(way => way.AddressFamily != _family)] };
-        var connection = _socket is null
-            ? ConnectLiteNet(place, reason, now, new TicketLayer(reason, ticket, secret, Guid.NewGuid()))
+        var connection = options.OpenConnection is { } open ? open(place, reason, now, ticket, Traffic)
+            : _socket is null ? ConnectLiteNet(place, reason, now, new TicketLayer(reason, ticket, secret, Guid.NewGuid()))
             : new NativeConnection(place, reason, now, new ClientHandshake(reason, ticket, secret, ++_lastNumber, Guid.NewGuid()), _socket, Traffic);
         _open.Add(connection);
         return connection;

@@ -2,8 +2,8 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client.Names;
 
-/// <summary>Players' names, looked up at the gateway in batches. It is polled like the rest of the client; the requests run on the thread pool.</summary>
-internal sealed class NameCache(PlayerLogin login) : IDisposable
+/// <summary>Players' names, looked up at the gateway in batches. It is polled like the rest of the client.</summary>
+internal sealed class NameCache(IGatewayRequests gateway) : IDisposable
 {
     /// <summary>Beyond this, the name that was looked up first is dropped.</summary>
     public const int KnownMax = 4096;
@@ -44,7 +44,8 @@ internal sealed class NameCache(PlayerLogin login) : IDisposable
         }
         else if (_request is null && _wanted.Count > 0 && now >= _nextAt && Warning.Reason == ProblemReason.None)
         {
-            Ask([.. _wanted], _disposal.Token);
+            _asked = [.. _wanted];
+            _request = gateway.GetNamesAsync(_asked, _disposal.Token);
         }
     }
 
@@ -56,9 +57,6 @@ internal sealed class NameCache(PlayerLogin login) : IDisposable
         _disposal.Cancel();
         _disposal.Dispose();
     }
-
-    private void Ask(PlayerId[] players, CancellationToken cancellation) =>
-        (_asked, _request) = (players, Task.Run(() => login.GetNamesAsync(players, cancellation), cancellation));
 
     private void Take(Task<Dictionary<PlayerId, string>> request, TimeSpan now)
     {

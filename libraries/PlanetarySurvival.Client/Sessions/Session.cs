@@ -18,7 +18,6 @@ internal sealed class Session : IDisposable
     private readonly Departures _departures;
     private readonly RateHandOver _rates = new();
 
-    private Authority _authority;
     private RelayEntrance? _relay;
     private ulong _login;
     private ulong? _outdatedLogin;
@@ -28,11 +27,11 @@ internal sealed class Session : IDisposable
     private TimeSpan _lostAt;
     private TimeSpan _leavingSince;
 
-    public Session(PlayerLogin login, GameClientOptions options, ClientStatistics statistics, MessageReceived received)
+    public Session(IGatewayRequests gateway, GameClientOptions options, ClientStatistics statistics, MessageReceived received)
     {
         (_options, _statistics) = (options, statistics);
         _connections = new ServerConnections(options, received, OnEnded);
-        _search = new TicketSearch(login, options);
+        _search = new TicketSearch(gateway, options);
         _offers = new StandbyOffers(options);
         _departures = new Departures(statistics, options.SilenceMax);
     }
@@ -43,6 +42,9 @@ internal sealed class Session : IDisposable
 
     /// <summary>Whose session it is; nobody before the first ticket.</summary>
     public PlayerId Player { get; private set; }
+
+    /// <summary>The newest authority over the player that the client has followed.</summary>
+    public Authority Authority { get; set; }
 
     /// <summary>The connection to the server that acts for the player.</summary>
     public ServerConnection? Primary { get; private set; }
@@ -155,15 +157,15 @@ internal sealed class Session : IDisposable
         tookOver = false;
 
         // One login may meet a stale copy in the middle of a transfer. If the next does too, a forfeit or a restore has rolled the player back.
-        if (welcomes && connection == _candidate && !_authority.YieldsTo(authority) && (_outdatedLogin ??= _login) != _login)
-            _authority = default;
-        if (welcomes || connection == Primary ? !_authority.YieldsTo(authority) : !_authority.IsOlderThan(authority))
+        if (welcomes && connection == _candidate && !Authority.YieldsTo(authority) && (_outdatedLogin ??= _login) != _login)
+            Authority = default;
+        if (welcomes || connection == Primary ? !Authority.YieldsTo(authority) : !Authority.IsOlderThan(authority))
         {
             _statistics.Refused++;
             return false;
         }
 
-        (_authority, _outdatedLogin) = (authority, null);
+        (Authority, _outdatedLogin) = (authority, null);
         (connection.HeardAt, connection.ServerWaits) = (_now, false);
         tookOver = connection != Primary;
         if (tookOver)

@@ -1,24 +1,20 @@
 using System.Net;
-using PlanetarySurvival.Client.Connections;
 
 namespace PlanetarySurvival.Client.Sessions;
 
 /// <summary>
 /// The way to a server through the gateway: asks for a ticket, again and again with growing pauses, until one leads in or time is up.
-/// Polled like the rest of the client; the requests themselves run on the thread pool.
+/// It is polled like the rest of the client.
 /// </summary>
-internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options) : IDisposable
+internal sealed class TicketSearch(IGatewayRequests gateway, GameClientOptions options) : IDisposable
 {
-    private TicketRequest _wanted = new(options.UseRelay, Client: Guid.NewGuid());
+    private TicketRequest _wanted = new(options.UseRelay, gateway.ClientId);
     private CancellationTokenSource? _cancellation;
-    private Task<Found>? _request;
+    private Task<FoundServer>? _request;
     private TimeSpan _begunAt;
     private TimeSpan _nextAt;
     private int _tries;
     private bool _isReconnect;
-
-    /// <summary>A ticket, where to present it (null if the host has no address), and the relay that it names.</summary>
-    public sealed record Found(GameTicket Ticket, ServerPlace? Place, RelayEntrance? Relay);
 
     public bool Active { get; private set; }
 
@@ -67,7 +63,7 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
     public bool TimeIsUp(TimeSpan now) => now - _begunAt > (_isReconnect ? options.ReconnectMax : options.SearchMax);
 
     /// <summary>A ticket if one has come since the last call; null while waiting, between tries, or without hope.</summary>
-    public Found? Poll(TimeSpan now)
+    public FoundServer? Poll(TimeSpan now)
     {
         if (!Active || Hopeless)
             return null;
@@ -78,8 +74,7 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
                 return null;
 
             _cancellation ??= new CancellationTokenSource();
-            var (wanted, cancellation) = (_wanted, _cancellation.Token);
-            _request = Task.Run(() => FindAsync(wanted, cancellation), CancellationToken.None);
+            _request = gateway.FindServerAsync(_wanted, _cancellation.Token);
         }
 
         if (!_request.IsCompleted)
@@ -108,38 +103,13 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
         _tries++;
 
         // Spread, so that a crowd that lost its server does not come back in one instant.
-        var spread = pause * (0.75 + 0.5 * Random.Shared.NextDouble());
+        var spread = pause * (0.75 + 0.5 * options.Random.NextDouble());
         _nextAt = now + (retryAfter ?? TimeSpan.FromMilliseconds(spread));
     }
 
     public void Dispose() => Stop();
 
-    private async Task<Found> FindAsync(TicketRequest wanted, CancellationToken cancellation)
-    {
-        var warmUp = WarmUp.Done;
-
-        // Before the first ticket, which would take the player over from another device. A queued client has passed already.
-        if (options is { RequireMatchingGame: true, Game: { } game } && wanted is { Resume: null, QueuePass: null }
-            && GameMatch.Compare(game, await login.GetGameAsync(cancellation).ConfigureAwait(false)) is { } difference)
-            throw new GatewayException(GatewayFailure.Refused, difference) { IsOtherGame = true };
-
-        var ticket = await login.RequestTicketAsync(wanted, cancellation).ConfigureAwait(false);
-        await warmUp.ConfigureAwait(false);
-        var port = options.Transport == GameTransport.LiteNetLib ? ticket.LiteNetLibPort : ticket.Port;
-        if (port == 0)
-            throw new GatewayException(GatewayFailure.Refused, "The mesh does not offer the LiteNetLib transport: Endpoints:LiteNetLibOffset is not set.");
-
-        var addresses = await HostAddress.ResolveAsync(ticket.Relay?.Host ?? ticket.Host, options, cancellation).ConfigureAwait(false);
-        if (addresses.Length == 0)
-            return new Found(ticket, null, null);
-        if (ticket.Relay is not { } relay)
-            return new Found(ticket, ServerPlace.Direct(ticket.Server, ticket.Host, port, addresses), null);
-
-        var entrance = new RelayEntrance(relay.Host, relay.Port, addresses, relay.Pass);
-        return new Found(ticket, ServerPlace.Relayed(ticket.Server, ticket.Host, port, entrance, options.Transport), entrance);
-    }
-
-    private void Fail(Task<Found> request, TimeSpan now)
+    private void Fail(Task<FoundServer> request, TimeSpan now)
     {
         if (request.IsCompletedSuccessfully)
         {

@@ -41,7 +41,7 @@ public sealed class LightBot : IDisposable
         _route = route;
         _tracked = new TrackedMotion((ulong)(uint)seed);
         _sender = new InputSender(_inputs);
-        _session = new Session(login, options, _statistics, OnMessage);
+        _session = new Session(new BackgroundRequests(login, options), options, _statistics, OnMessage);
         _session.Connect();
     }
 

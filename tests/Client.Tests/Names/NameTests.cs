@@ -1,4 +1,5 @@
 using PlanetarySurvival.Client.Names;
+using PlanetarySurvival.Client.Sessions;
 using PlanetarySurvival.Client.Tests.Stages;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Testing;
@@ -47,7 +48,7 @@ public sealed class NameTests
     {
         using var stage = new Stage();
         await stage.PlayAsync();
-        using var cache = new NameCache(stage.Login);
+        using var cache = new NameCache(new BackgroundRequests(stage.Login, new GameClientOptions()));
         var players = Enumerable.Range(100, NameCache.KnownMax + 1).Select(id => new PlayerId((ulong)id)).ToList();
         var (unknown, now) = (players.ToList(), TimeSpan.Zero);
         await Wait.UntilAsync(

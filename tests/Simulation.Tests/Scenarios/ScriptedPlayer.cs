@@ -1,4 +1,3 @@
-using PlanetarySurvival.Client.Chat;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -7,22 +6,28 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
-/// <summary>The simulator's client, with a record of what it was told.</summary>
+/// <summary>The simulator's player, with scripted inputs and a record of what its client was told.</summary>
 internal sealed class ScriptedPlayer : SimulatedPlayer
 {
     private readonly Scenario _scenario;
     private readonly Dictionary<uint, Inventory> _inventoryAt = [];
+    private readonly Dictionary<uint, PlayerInput> _inputs = [];
     private (uint Input, uint Tick) _applied;
     private Inventory? _safeInventory;
-    private ChatChannel? _chat;
+    private bool _usesSdkChat;
 
     public ScriptedPlayer(Scenario scenario, WholeMesh mesh, ulong id) : base(mesh, id, Role.Digger)
     {
         _scenario = scenario;
-        InputsPerStep = PacketsPerStepMax = 1;
-        Behaviour = _ => default;
+        Client.Heard += Heard.Add;
+        Client.TradeOffered += Offers.Add;
         Ground = new GroundLedger(new VoxelField(scenario.Planet, chunksMax: 1));
     }
+
+    /// <summary>Makes the input of a sequence.</summary>
+    public Func<uint, PlayerInput> Behaviour { get; set; } = _ => default;
+
+    public int InputsPerStep { get; set; } = 1;
 
     /// <summary>Released SDKs send four while their server is behind.</summary>
     public int PacketsPerTick { get; set; } = 1;
@@ -38,7 +43,7 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
 
     public BodyState[] BodiesSeen => Bodies.ToArray();
 
-    public AvatarState[] AvatarsSeen => Primary?.World.Avatars.ToArray() ?? [];
+    public AvatarState[] AvatarsSeen => Avatars.ToArray();
 
     public uint SafeMax { get; private set; }
 
@@ -66,13 +71,15 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
 
     public int Made => (int)Inputs;
 
-    private TimeSpan Now => TimeSpan.FromSeconds((double)_scenario.Tick / ProtocolLimits.TickRate);
+    protected override bool WantsToPlay => !IsDone;
+
+    /// <summary>The input of a sequence, as it was made.</summary>
+    public PlayerInput Input(uint sequence) => _inputs[sequence];
 
     public override void Step()
     {
-        while (_chat is not null && _chat.TryTakeHeard(out var line))
-            Heard.Add(line);
-        base.Step();
+        for (var i = 0; i < InputsPerStep; i++)
+            base.Step();
     }
 
     public override void LoseEverything(long microseconds = Timeline.Second)
@@ -81,77 +88,62 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
         base.LoseEverything(microseconds);
     }
 
-    public override void LoseServer()
+    /// <summary>The client notices at once that its server is gone.</summary>
+    public void LoseServer()
     {
         Losses++;
-        base.LoseServer();
+        Primary!.Break();
     }
 
-    public override void Ended(PlayerPath path, DenyReason reason)
+    public override int CopiesOf(MessageKind kind) => kind switch
+    {
+        MessageKind.Input => PacketsPerTick,
+        MessageKind.ChatResume when !_usesSdkChat => 0,
+        _ => 1,
+    };
+
+    public override void OnDenied(PlayerPath path, DenyReason reason)
     {
         Denied = path == Primary ? reason : Denied;
         LastDenied = reason;
         IsDone |= Denied is DenyReason.Left or DenyReason.Misconduct;
-        base.Ended(path, reason);
     }
 
     public void Leave()
     {
         IsDone = true;
-        Primary!.SendReliably([(byte)MessageKind.Leave]);
+        Client.Leave();
     }
 
     /// <summary>From now on it chats with the SDK's code. Otherwise it chats like a client without numbered chat.</summary>
-    public void UseSdkChat() => _chat = new ChatChannel(message => Primary!.SendReliably(message.ToArray()));
+    public void UseSdkChat() => _usesSdkChat = true;
 
     public bool Say(string text)
     {
-        if (_chat is not null)
-            return _chat.Say(text, Now);
+        if (_usesSdkChat)
+            return Client.Say(text);
 
         var buffer = new byte[Contracts.Protocol.Say.SizeMax];
-        Primary!.SendReliably(buffer[..new Say(text).Write(buffer)]);
+        Primary!.Send(buffer.AsSpan(0, new Say(text).Write(buffer)), Delivery.Reliable);
         return true;
     }
 
     public void Report(PlayerReport report)
     {
         var buffer = new byte[PlayerReport.SizeMax];
-        Primary!.SendReliably(buffer[..report.Write(buffer)]);
+        Primary!.Send(buffer.AsSpan(0, report.Write(buffer)), Delivery.Reliable);
     }
 
-    protected override void Join()
-    {
-        if (!IsDone)
-            base.Join();
-    }
+    protected override PlayerInput NextInput() => _inputs[Inputs + 1] = Behaviour(Inputs + 1);
 
-    protected override void Send(PlayerPath path, byte[] inputs)
+    protected override void Observe(PlayerPath path, ReadOnlySpan<byte> message)
     {
-        for (var i = 0; i < PacketsPerTick; i++)
-            base.Send(path, inputs);
-    }
-
-    protected override void Take(PlayerPath path, long leftAt, byte[] message)
-    {
-        if (!path.Server.IsAlive)
-            return;
-
-        var (former, tick) = (Primary, Last.Tick);
-        base.Take(path, leftAt, message);
+        var tick = Last.Tick;
+        base.Observe(path, message);
         var kind = (MessageKind)message[0];
         WasToldToWait |= kind == MessageKind.Wait;
         Welcomes += kind == MessageKind.Welcome ? 1 : 0;
-        if (path == Primary && (path != former || kind == MessageKind.Welcome))
-            _chat?.Follow();
-        if (Primary != former)
-            TellGround(path);
-
-        if (NumberedLine.TryRead(message, out var numbered))
-            _chat!.Hear(numbered, Now);
-        else if (_chat is not null && path == Primary && ChatLine.TryRead(message, out var plain))
-            _chat.Hear(plain, Now);
-        else if (ActionAnswer.TryRead(message, out var answer))
+        if (ActionAnswer.TryRead(message, out var answer))
             Answers[answer.Sequence] = answer;
         else if (ReportAnswer.TryRead(message, out var reported))
             ReportAnswers.Add(reported);
@@ -159,10 +151,6 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
             return;
         else if (kind == MessageKind.Snapshot && Last.Tick != tick)
             NoteSnapshot();
-        else if (TradeOffer.TryRead(message, out var offer))
-            Offers.Add(offer);
-        else if (ChatLine.TryRead(message, out var line))
-            Heard.Add(line);
         else if (GroundDelta.TryRead(message, out var delta))
             Assert.True(Ground.TryTake(delta.Chunk, delta.Stamp, delta.IsChange, delta.Delta), $"{_scenario.At}: edits of {delta.Chunk}");
     }
@@ -182,7 +170,6 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
             Assert.True(Last.Inventory[i] >= safe[i], $"{_scenario.At}: {Name} has lost acknowledged items");
 
         Snapshots++;
-        _chat?.OnSnapshot(Now);
         _inventoryAt[Last.AppliedInput] = Last.Inventory;
         if (Last.AppliedInput > _applied.Input)
         {
@@ -192,12 +179,5 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
 
         if (Last.SafeInput > SafeMax)
             _safeInventory = _inventoryAt.TryGetValue(SafeMax = Last.SafeInput, out var inventory) ? inventory : null;
-    }
-
-    private void TellGround(PlayerPath path)
-    {
-        var held = Ground.Chunks.Select(chunk => new GroundStamp(chunk, Ground.StampOf(chunk))).ToArray();
-        var buffer = new byte[GroundHeld.SizeMax];
-        path.SendReliably(buffer[..GroundHeld.Write(buffer, held)]);
     }
 }
