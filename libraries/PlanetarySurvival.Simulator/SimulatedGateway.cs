@@ -19,7 +19,10 @@ internal sealed class SimulatedGateway(WholeMesh mesh, PlayerId player, string n
 
     public long UnreachableUntil { get; set; }
 
-    /// <summary>A ticket without the encryption, which no simulated client needs to be kept from reading.</summary>
+    // A directed test expects its players in the world within a second.
+    private TimeSpan RetryAfter => TimeSpan.FromSeconds(mesh.Script is null ? 1 : 0.5);
+
+    /// <summary>Returns a ticket, which is not encrypted.</summary>
     public static byte[] Issue(WholeMesh mesh, PlayerId player, string name, ulong session, string server, bool isStandby)
     {
         var bytes = new byte[Ticket.SizeMax];
@@ -33,7 +36,7 @@ internal sealed class SimulatedGateway(WholeMesh mesh, PlayerId player, string n
         if (mesh.Time.Now < BannedUntil)
             return Refuse(new(GatewayFailure.Unauthorized, "The player is banned.") { Status = HttpStatusCode.Forbidden });
         if (Locate()?.Name is not { } server)
-            return Refuse(new(GatewayFailure.Unavailable, "No server is known to have the player.", TimeSpan.FromSeconds(1)));
+            return Refuse(new(GatewayFailure.Unavailable, "No server is known to have the player.", RetryAfter));
 
         _session++;
         mesh.Time.Tell($"{name} gets a ticket for {server}, session {_session}");
