@@ -1,6 +1,5 @@
 using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Client.Components;
-using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Client.Sessions;
 using PlanetarySurvival.Contracts.Players;
@@ -10,8 +9,7 @@ namespace PlanetarySurvival.Client;
 // For the fault simulator, whose oracles compare the client's state with what the servers did.
 public sealed partial class GameClient
 {
-    /// <summary>Raised after the client has processed a server's message.</summary>
-    internal event MessageReceived? Processed;
+    internal IClientObserver? Observer { get; init; }
 
     internal Session Session => _session;
 

@@ -50,9 +50,11 @@ public sealed partial class GameClient
 
     private void OnMessage(ServerConnection connection, ReadOnlySpan<byte> message)
     {
+        var malformed = Statistics.Malformed;
         switch (message.IsEmpty ? MessageKind.None : (MessageKind)message[0])
         {
             case MessageKind.Snapshot when TryRead(connection.World, message, out var snapshot):
+                Observer?.OnSnapshotRead(connection, snapshot);
                 OnSnapshot(connection, snapshot);
                 break;
             case MessageKind.Welcome when Welcome.TryRead(message, out var welcome) && welcome.Player == Player:
@@ -93,7 +95,7 @@ public sealed partial class GameClient
                 break;
         }
 
-        Processed?.Invoke(connection, message);
+        Observer?.OnMessage(connection, message, isMalformed: Statistics.Malformed > malformed);
     }
 
     private bool TryRead(SeenWorld world, ReadOnlySpan<byte> message, out Snapshot own) =>
@@ -114,7 +116,7 @@ public sealed partial class GameClient
         _chat.Follow();
         _actions.Resume(welcome.AppliedInput, connection);
         if (tookOver)
-            GoOnFrom(welcome.AppliedInput);
+            GoOnFrom(new Snapshot(0, welcome.Region, welcome.RegionEpoch, welcome.PlayerEpoch, welcome.AppliedInput, 0, default, default));
     }
 
     private void OnSnapshot(ServerConnection connection, in Snapshot snapshot)
@@ -137,7 +139,7 @@ public sealed partial class GameClient
         if (tookOver || (isNewest && snapshot.AppliedInput < _inputs.Applied))
             _actions.Resume(snapshot.AppliedInput, connection);
         if (tookOver)
-            GoOnFrom(snapshot.AppliedInput);
+            GoOnFrom(snapshot);
         connection.Seen = connection.Seen.With(snapshot.Tick);
         Hear(snapshot.Tick, connection.World);
         if (isNewest)
@@ -158,8 +160,10 @@ public sealed partial class GameClient
             Statistics.Malformed++;
     }
 
-    private void GoOnFrom(uint applied)
+    private void GoOnFrom(in Snapshot first)
     {
+        var applied = first.AppliedInput;
+
         // A game's rules change the inventory without an input, so any inventory may come back.
         if (applied == 0 && IsGameActive)
             _acknowledged.Forget();
@@ -179,6 +183,7 @@ public sealed partial class GameClient
         _followedAt = _clock.Now;
         _session.Primary!.HasSaidHello = false;
         _session.Primary.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
+        Observer?.OnFollowed(first, isRenumbered: _inputs.CountOffset != numbering);
     }
 
     private void Hear(uint tick, SeenWorld world)
@@ -214,6 +219,7 @@ public sealed partial class GameClient
         _session.Play();
         if (_inputs.IsFull)
             _session.StandStill(InputsNotSafe);
+        Observer?.OnSnapshotApplied(snapshot);
     }
 
     private void ShowCorrection(Vector3 correction, byte? teleportCount)

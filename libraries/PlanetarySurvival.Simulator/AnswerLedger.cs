@@ -52,7 +52,7 @@ internal sealed class AnswerLedger(WholeMesh mesh)
         foreach (var (key, open) in _open)
         {
             var (player, path, since) = open;
-            if (path is not { Process.IsAlive: true, HasTimedOut: false, IsClosed: false } || IsCutOff(player))
+            if (path is not { Process.IsAlive: true, IsOver: false } || IsCutOff(player))
                 _open.Remove(key);
             else if (key.Input > player.Last.SafeInput || path.Process is not { IsRunning: true, IsTicking: true } ||
                 mesh.Network.IsAnyCut(player.Name, path.Server) || mesh.Time.Now < player.Link.CongestedUntil)

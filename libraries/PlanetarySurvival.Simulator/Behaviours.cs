@@ -1,3 +1,4 @@
+using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Content;
@@ -68,7 +69,7 @@ internal static class Behaviours
 
         PlayerAction Use(PlayerActionKind action, string? name, Item item, byte size) => new(
             action, Hand.Right, item, size, 0, 0, 0,
-            player.NearestBody(body => GameContent.Standard.FindStructure(body.Item.Number) is { } found && (name ?? found.Name) == found.Name));
+            NearestBody(player, body => GameContent.Standard.FindStructure(body.Item.Number) is { } one && (name ?? one.Name) == one.Name));
     }
 
     // A round takes 25 to 45 s.
@@ -101,10 +102,13 @@ internal static class Behaviours
         {
             0 or 1 => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 12, x, -600, z, 0),
             2 => new PlayerAction(PlayerActionKind.Drop, Hand.Left, Most(player.Client.Inventory), 1, x, 1200, z, 0),
-            3 => new PlayerAction(PlayerActionKind.Take, Hand.Right, default, 0, 0, 0, 0, player.NearestBody(_ => true)),
+            3 => new PlayerAction(PlayerActionKind.Take, Hand.Right, default, 0, 0, 0, 0, NearestBody(player, _ => true)),
             _ => new PlayerAction(PlayerActionKind.Fill, Hand.Left, Most(player.Client.Inventory), 10, x, 300, z, 0),
         };
     }
+
+    private static ulong NearestBody(SimulatedPlayer player, Func<BodyState, bool> isMeant) => player.Primary!.World.Bodies.ToArray()
+        .Where(isMeant).OrderBy(body => body.Place.DistanceMetres(player.Client.Position)).FirstOrDefault().Id.Value;
 
     private static Material Most(in Inventory inventory)
     {

@@ -11,12 +11,12 @@ namespace PlanetarySurvival.Simulator;
 public sealed class Bot
 {
     private readonly SimulatedPlayer _player;
-    private readonly GameDefinition _game;
+    private readonly WholeMesh _mesh;
 
-    internal Bot(SimulatedPlayer player, GameDefinition game, Func<Bot, PlayerInput> play)
+    internal Bot(SimulatedPlayer player, WholeMesh mesh, Func<Bot, PlayerInput> play)
     {
         _player = player;
-        _game = game;
+        _mesh = mesh;
         Play = play;
     }
 
@@ -30,7 +30,7 @@ public sealed class Bot
     public WorldPosition Place => _player.Client.Position;
 
     /// <summary>The game's content.</summary>
-    public GameContent Content => _game.Content;
+    public GameContent Content => _mesh.Content;
 
     /// <summary>What it carries.</summary>
     public Stock Items => _player.Client.Items;
@@ -39,6 +39,8 @@ public sealed class Bot
 
     /// <summary>The tails of the actions that it has made; the newest counts.</summary>
     internal Dictionary<PlayerAction, byte[]?> Tails { get; } = [];
+
+    private GameDefinition Game => _mesh.Game!.Game;
 
     /// <summary>Returns one of its own components.</summary>
     public TComponent Own<TComponent>()
@@ -50,7 +52,7 @@ public sealed class Bot
     public TComponent Read<TComponent>(EntityId entity)
         where TComponent : unmanaged
     {
-        var layout = _game.LayoutOf<TComponent>(Layout.Roles.Component);
+        var layout = Game.LayoutOf<TComponent>(Layout.Roles.Component);
         return layout.Decode<TComponent>(ComponentBlock.Find(_player.Client.Components.Of(entity), layout.Number));
     }
 
@@ -58,9 +60,9 @@ public sealed class Bot
     public Entity? Nearest(string name)
     {
         var nearest = default(Entity?);
-        foreach (var body in _player.Bodies)
+        foreach (var body in _player.Primary!.World.Bodies)
         {
-            var place = _game.TypeOf(body.Type) is { Motion: EntityMotion.Walking } walker
+            var place = Game.TypeOf(body.Type) is { Motion: EntityMotion.Walking } walker
                 ? Vertical.Above(body.Place, -walker.Shape.HalfY)
                 : body.Place;
             var metres = place.DistanceMetres(Place);
@@ -89,7 +91,7 @@ public sealed class Bot
     public PlayerAction Perform<TAction>(TAction action, EntityId target = default)
         where TAction : unmanaged
     {
-        var encoded = GameAction.Of(_game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right, out var tail);
+        var encoded = GameAction.Of(Game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right, out var tail);
         Tails[encoded] = tail;
         return encoded;
     }
@@ -105,13 +107,14 @@ public sealed class Bot
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(time, TimeSpan.FromSeconds(15));
-        _player.LogOutInStorm((long)time.TotalMicroseconds);
+        if (_mesh.IsInStorm)
+            _player.LogOut(() => _mesh.IsInStorm ? (long)time.TotalMicroseconds : Timeline.Second, waits: true);
     }
 
-    private IEnumerable<Entity> PlayersInView() => _player.Avatars.ToArray().Select(avatar =>
+    private IEnumerable<Entity> PlayersInView() => _player.Primary!.World.Avatars.ToArray().Select(avatar =>
         new Entity { Id = avatar.Id, Place = avatar.Place, Metres = avatar.Place.DistanceMetres(Place), IsUpright = true });
 
     private string? NameOf(in BodyState body) => body.Type != 0
-        ? _game.TypeOf(body.Type)?.Name
+        ? Game.TypeOf(body.Type)?.Name
         : Content.FindStructure(body.ItemId.Number)?.Name ?? Content.FindItem(body.ItemId)?.Name;
 }

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
@@ -105,6 +106,8 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
             Pauses.Add((time.Now - life.FollowedAt) * ProtocolLimits.TickRate / Timeline.Second);
         (life.Followed, life.FollowedAt) = (snapshot, time.Now);
     }
+
+    public void Answered(ActionResult result) => Actions.UnionWith(result.Outcome == ActionOutcome.Done ? [result.Kind] : []);
 
     public void Taken(GameServerProcess server, TransferTaken taken) =>
         time.Tell($"{server.Name} answers {taken.SourceServer} about {taken.Id} of player {taken.Player}: {(taken.Arrived ? "arrived" : "refused")}");

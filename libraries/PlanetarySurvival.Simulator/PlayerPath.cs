@@ -1,4 +1,3 @@
-using System.Net;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
@@ -14,7 +13,7 @@ namespace PlanetarySurvival.Simulator;
 /// </summary>
 internal sealed class PlayerPath(
     WholeMesh mesh, SimulatedPlayer player, ServerPlace place, ConnectReason reason, TimeSpan now, TrafficCount traffic)
-    : ServerConnection(place, reason, now)
+    : ReceiptConnection(place, reason, now)
 {
     private const long SilenceMax = 5 * Timeline.Second;
     private const long RepeatEvery = 60 * Timeline.Millisecond;
@@ -24,14 +23,12 @@ internal sealed class PlayerPath(
     private readonly long[] _arrivals = new long[3];
     private readonly Queue<(long LeftAt, byte[] Message)> _inbox = [];
     private readonly ReceiptLog _snapshots = new(mesh.Time.Now);
-    private readonly ReceiptLog _inputs = new(mesh.Time.Now);
-    private uint _inputsSent;
-    private SnapshotsSeen _inputsArrived;
+    private (long LeftAt, byte[] Message) _taken;
+    private uint _packetsSent;
+    private SnapshotsSeen _packetsArrived;
     private long _measuredAt;
     private long _heardAt = mesh.Time.Now;
     private long _arrivalAtServer;
-    private TimeSpan _polledAt = now;
-    private TimeSpan _signOfLifeAt = now;
     private DenyReason? _ended;
     private bool _isOpen;
     private bool _isConnected;
@@ -40,194 +37,141 @@ internal sealed class PlayerPath(
 
     public GameServerProcess Process { get; private set; } = mesh.Servers[place.Server];
 
-    /// <summary>The server has dropped this connection, and sends and receives nothing on it any more.</summary>
-    public bool HasTimedOut { get; private set; }
+    /// <summary>One end has dropped the connection, and sends and receives nothing on it any more.</summary>
+    public bool IsOver { get; set; }
 
-    /// <summary>The client has closed this connection, or is gone.</summary>
-    public bool IsClosed { get; set; }
-
-    /// <summary>When the message that the client has taken last left the server.</summary>
-    public long TakenLeftAt { get; private set; }
+    /// <summary>When the message that the client is processing left the server.</summary>
+    public long LeftServerAt => _taken.LeftAt;
 
     public override bool Connected => _isConnected;
 
     public override DenyReason? Ended => _ended;
 
-    public override TimeSpan RoundTrip => TimeSpan.FromMicroseconds(Control.RoundTripMicros);
-
-    public override (ulong Sent, ulong Received) Incoming => default;
-
-    public override CongestionControl Control => _inputs.Control;
-
-    public override TimeSpan SignOfLifeAt => _signOfLifeAt;
-
-    protected override TimeSpan AnsweredAt => _signOfLifeAt;
-
-    public static ServerPlace PlaceOf(string server) => ServerPlace.Direct(server, $"{IPAddress.Loopback}", 1, [IPAddress.Loopback]);
-
-    /// <summary>Repeats the request until a process of the server's name accepts it.</summary>
-    public void Open(Ticket ticket) => ToServer(bytes: 0, () =>
-    {
-        _isOpen = true;
-        Process.ClientUp(this, ticket, Reason);
-        ToClient(Delivery.Reliable, bytes: 0, () => { });
-    }, () =>
+    /// <summary>Repeats the request until a process of the server's name is there to accept it.</summary>
+    public PlayerPath Open(byte[] ticket)
     {
         Process = mesh.Servers[Server];
-        Open(ticket);
-    });
+        if (Process.IsAlive)
+            ToServer(bytes: 0, Accept);
+        else if (!IsOver)
+            _time.After(TransportLimits.RequestMicros, () => Open(ticket));
+        return this;
 
-    public override void Poll(TimeSpan now) => _polledAt = now;
+        void Accept()
+        {
+            _isOpen = Ticket.TryRead(ticket, out var read);
+            Process.ClientUp(this, read, Reason);
+            ToClient(Delivery.Reliable, bytes: 0, () => { });
+        }
+    }
 
     public override bool TryTake(out ReadOnlySpan<byte> message)
     {
-        var hasOne = _inbox.TryDequeue(out var next);
-        TakenLeftAt = next.LeftAt;
-        message = next.Message;
-        return hasOne;
+        message = _inbox.TryDequeue(out _taken) ? _taken.Message : default;
+        return !message.IsEmpty;
     }
 
-    public override bool HasRoom()
-    {
-        _inputs.Pass(_time.Now);
-        return mesh.Script is not null || Control.HasRoomForMessage;
-    }
+    public override bool HasRoom() => base.HasRoom() || mesh.Script is not null;
 
     public override void Send(ReadOnlySpan<byte> message, Delivery delivery)
     {
         var bytes = message.ToArray();
-        var number = delivery == Delivery.Unreliable ? ++_inputsSent : default(uint?);
-        if (number is not null)
-            _inputs.Sent(number.Value, bytes.Length + SealedConnection.Overhead + CongestionControl.HeaderBytes, _time.Now);
+        var number = delivery == Delivery.Unreliable ? ++_packetsSent : 0;
+        if (number > 0)
+            Receipts.Sent(number, bytes.Length + SealedConnection.Overhead + CongestionControl.HeaderBytes, Micros(PolledAt));
         for (var left = player.CopiesOf((MessageKind)bytes[0]); left > 0; left--)
         {
-            if (number is null)
-                ToServer(bytes.Length, () => Receive(bytes, number));
-            else if (ArrivalAtServer(bytes.Length) is { } arrival)
-                _time.At(arrival, () => Process.Do(() => Receive(bytes, number)));
+            if (number == 0)
+                ToServer(bytes.Length, Receive);
+            else if (player.Link.ArrivalAt(Server, bytes.Length) is { } arrival)
+                _time.At(arrival, () => Process.Do(Receive));
         }
-    }
 
-    public override void SayClosed()
-    {
+        void Receive()
+        {
+            _packetsArrived = number == 0 ? _packetsArrived : _packetsArrived.With(number);
+            _snapshots.ReceivedFromClient(bytes, _time.Now);
+            Process.ClientMessage(this, bytes);
+        }
     }
 
     /// <summary>The server learns of the end in any case, if only by its time-out.</summary>
     public override void Dispose()
     {
-        IsClosed = true;
+        IsOver = true;
         ToServer(bytes: 0, () => Process.ClientDown(this));
     }
 
     /// <summary>The client's transport reports that the connection has failed.</summary>
-    public void Break()
-    {
-        _inbox.Clear();
-        _ended = DenyReason.None;
-    }
+    public void Break() => _ended = DenyReason.None;
 
-    /// <summary>A tick's message leaves the server. It acknowledges the client's packets.</summary>
+    /// <summary>A tick's message leaves the server, with a receipt for the client's packets.</summary>
     public void ToClient(byte[] message, Delivery delivery)
     {
-        var (leftAt, acknowledged) = (_time.Now, _inputsArrived);
+        var (leftAt, receipt) = (_time.Now, _packetsArrived);
         _snapshots.SentToClient(message, delivery, leftAt);
         ToClient(delivery, message.Length, () =>
         {
-            _inputs.Received(acknowledged, _time.Now);
+            Receipts.Received(receipt, Micros(PolledAt));
             _inbox.Enqueue((leftAt, message));
         });
     }
 
-    public void Offer(OfferStandby offer)
-    {
-        var ticket = SimulatedGateway.Issue(mesh, player.Id, player.Name, offer.Session, offer.Server, isStandby: true);
-        var message = new byte[StandbyOffer.SizeMax];
-        var length = new StandbyOffer(offer.Server, $"{IPAddress.Loopback}", 1, default, ticket).Write(message);
-        ToClient(message[..length], Delivery.Reliable);
-    }
+    public void Offer(OfferStandby offer) => ToClient(player.Gateway.Write(offer), Delivery.Reliable);
 
     /// <summary>The server ends the connection.</summary>
-    public void End(DenyReason reason) => ToClient(Delivery.Reliable, bytes: 0, () =>
-    {
-        _ended = reason;
-        player.OnDenied(this, reason);
-    });
+    public void End(DenyReason reason) => ToClient(Delivery.Reliable, bytes: 0, () => player.OnDenied(this, (_ended = reason).Value));
 
     /// <summary>Both ends send keep-alives. The server drops a silent client, and measures the path to the others.</summary>
     protected override void SendDue(TimeSpan now)
     {
-        if (!_isOpen || _time.Now - _measuredAt < MeasureEvery)
+        if (!_isOpen || IsOver || _time.Now - _measuredAt < MeasureEvery)
             return;
 
         _measuredAt = _time.Now;
-        if (!mesh.Network.IsCut(player.Name, Server))
-            _heardAt = _time.Now;
+        _heardAt = mesh.Network.IsCut(player.Name, Server) ? _heardAt : _time.Now;
         if (_time.Now - _heardAt > SilenceMax)
         {
-            _isOpen = false;
-            HasTimedOut = true;
+            IsOver = true;
             Process.Do(() => Process.ClientDown(this));
         }
-
-        if (!_isOpen || !Process.IsRunning)
-            return;
-
-        if (_isConnected && !mesh.Network.IsCut(Server, player.Name))
-            _signOfLifeAt = now;
-        _snapshots.Pass(_time.Now);
-        if (mesh.Script is null)
-            Process.ClientPathChanged(this, ClientPath.Of(_snapshots.Control, bulkBytesWaiting: 0, silenceMicros: _time.Now - _heardAt));
+        else if (Process.IsRunning)
+        {
+            if (_isConnected && !mesh.Network.IsCut(Server, player.Name))
+                NoteSignOfLife();
+            _snapshots.Pass(_time.Now);
+            if (mesh.Script is null)
+                Process.ClientPathChanged(this, ClientPath.Of(_snapshots.Control, bulkBytesWaiting: 0, _time.Now - _heardAt));
+        }
     }
-
-    private void Receive(byte[] message, uint? number)
-    {
-        _inputsArrived = number is null ? _inputsArrived : _inputsArrived.With(number.Value);
-        _snapshots.ReceivedFromClient(message, _time.Now);
-        Process.ClientMessage(this, message);
-    }
-
-    private long? ArrivalAtServer(int bytes) => mesh.Network.IsCut(player.Name, Server) ? null : player.Link.ArrivalAtServer(bytes);
 
     private void ToClient(Delivery delivery, int bytes, Action arrive)
     {
-        if (HasTimedOut || IsClosed)
+        if (IsOver)
             return;
 
-        if ((mesh.Network.IsCut(Server, player.Name) ? null : player.Link.ArrivalAtPlayer(bytes)) is not { } arrival)
-        {
-            if (delivery != Delivery.Unreliable && Process.IsAlive)
-                _time.After(RepeatEvery, () => ToClient(delivery, bytes, arrive));
-            return;
-        }
+        if (player.Link.ArrivalFrom(Server, bytes) is { } at)
+            _time.At(delivery == Delivery.Unreliable ? at : _arrivals[(int)delivery] = Math.Max(_arrivals[(int)delivery] + 1, at), Arrive);
+        else if (delivery != Delivery.Unreliable && Process.IsAlive)
+            _time.After(RepeatEvery, () => ToClient(delivery, bytes, arrive));
 
-        if (delivery != Delivery.Unreliable)
-            arrival = _arrivals[(int)delivery] = Math.Max(_arrivals[(int)delivery] + 1, arrival);
-        _time.At(arrival, () =>
+        void Arrive()
         {
-            if (IsClosed || _ended is not null)
+            if (IsOver || _ended is not null)
                 return;
 
             _isConnected = true;
-            _signOfLifeAt = _polledAt;
+            NoteSignOfLife();
             traffic.Received(bytes + SealedConnection.Overhead);
             arrive();
-        });
+        }
     }
 
-    private void ToServer(int bytes, Action arrive, Action? ifDead = null)
+    private void ToServer(int bytes, Action arrive)
     {
-        if (!Process.IsAlive)
-        {
-            if (ifDead is not null && !IsClosed)
-                _time.After(TransportLimits.RequestMicros, ifDead);
-        }
-        else if (ArrivalAtServer(bytes) is { } arrival)
-        {
+        if (player.Link.ArrivalAt(Server, bytes) is { } arrival)
             _time.At(_arrivalAtServer = Math.Max(_arrivalAtServer + 1, arrival), () => Process.Do(arrive));
-        }
-        else
-        {
-            _time.After(RepeatEvery, () => ToServer(bytes, arrive, ifDead));
-        }
+        else if (Process.IsAlive)
+            _time.After(RepeatEvery, () => ToServer(bytes, arrive));
     }
 }

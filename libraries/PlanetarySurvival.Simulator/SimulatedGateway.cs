@@ -2,32 +2,26 @@ using System.Net;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>The gateway as one player reaches it. It answers at once, so that no task leaves the simulator's thread.</summary>
 internal sealed class SimulatedGateway(WholeMesh mesh, PlayerId player, string name) : IGatewayRequests
 {
+    // Nothing is sent there: a simulated connection finds its server by name.
+    private const string Host = "127.0.0.1";
+    private const ushort Port = 7777;
+
     private ulong _session;
 
     public string PlayerName => name;
 
-    public Guid ClientId => default;
-
     public long BannedUntil { get; set; }
 
     public long UnreachableUntil { get; set; }
-
-    // A directed test expects its players in the world within a second.
-    private TimeSpan RetryAfter => TimeSpan.FromSeconds(mesh.Script is null ? 1 : 0.5);
-
-    /// <summary>Returns a ticket, which is not encrypted.</summary>
-    public static byte[] Issue(WholeMesh mesh, PlayerId player, string name, ulong session, string server, bool isStandby)
-    {
-        var bytes = new byte[Ticket.SizeMax];
-        return bytes[..new Ticket(player, session, DateTimeOffset.MaxValue, mesh.Time.Id(), default, isStandby, server, name).Write(bytes)];
-    }
 
     public Task<FoundServer> FindServerAsync(TicketRequest wanted, CancellationToken cancellation)
     {
@@ -35,21 +29,35 @@ internal sealed class SimulatedGateway(WholeMesh mesh, PlayerId player, string n
             return Refuse(new(GatewayFailure.Unreachable, "The network is down."));
         if (mesh.Time.Now < BannedUntil)
             return Refuse(new(GatewayFailure.Unauthorized, "The player is banned.") { Status = HttpStatusCode.Forbidden });
-        if (Locate()?.Name is not { } server)
-            return Refuse(new(GatewayFailure.Unavailable, "No server is known to have the player.", RetryAfter));
 
-        _session++;
-        mesh.Time.Tell($"{name} gets a ticket for {server}, session {_session}");
-        var ticket = new GameTicket(server, "", 1, Issue(mesh, player, name, _session, server, false), default, default, _session, player);
-        return Task.FromResult(new FoundServer(ticket, PlayerPath.PlaceOf(server), Relay: null));
+        // A directed test expects its players in the world within a second.
+        if (Locate()?.Name is not { } server)
+            return Refuse(new(GatewayFailure.Unavailable, "No server has the player.", TimeSpan.FromSeconds(mesh.Script is null ? 1 : 0.5)));
+
+        mesh.Time.Tell($"{name} gets a ticket for {server}, session {_session + 1}");
+        var ticket = new GameTicket(server, Host, Port, Issue(++_session, server, isStandby: false), default, default, _session, player);
+        return Task.FromResult(new FoundServer(ticket, ServerPlace.Direct(server, Host, Port, [IPAddress.Parse(Host)]), Relay: null));
 
         static Task<FoundServer> Refuse(GatewayException failure) => Task.FromException<FoundServer>(failure);
     }
 
-    public Task<string?> GetGameNameAsync() => Task.FromResult(mesh.IsActivated ? mesh.Game?.Game.Name : null);
+    public Task<string?> GetGameNameAsync() => Task.FromResult(mesh.Game?.Game.Name);
 
     public Task<Dictionary<PlayerId, string>> GetNamesAsync(PlayerId[] players, CancellationToken cancellation) =>
-        Task.FromResult<Dictionary<PlayerId, string>>([]);
+        throw new NotSupportedException();
+
+    /// <summary>The message with which a server passes on its offer, as <c>ClientSender</c> writes it.</summary>
+    public byte[] Write(OfferStandby offer)
+    {
+        var bytes = new byte[StandbyOffer.SizeMax];
+        return bytes[..new StandbyOffer(offer.Server, Host, Port, default, Issue(offer.Session, offer.Server, isStandby: true)).Write(bytes)];
+    }
+
+    private byte[] Issue(ulong session, string server, bool isStandby)
+    {
+        var bytes = new byte[Ticket.SizeMax];
+        return bytes[..new Ticket(player, session, DateTimeOffset.MaxValue, mesh.Time.Id(), default, isStandby, server, name).Write(bytes)];
+    }
 
     /// <summary>The server for the player, as in the gateway's <c>Whereabouts</c>: null while that is not certain.</summary>
     private GameServerProcess? Locate()

@@ -1,28 +1,22 @@
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Sessions;
-using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Contracts.Tickets;
 
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>A person with a <see cref="GameClient"/>: plays it in virtual time, and tells the oracles what it receives and believes.</summary>
-internal class SimulatedPlayer
+internal class SimulatedPlayer : IClientObserver
 {
     private const long ConnectAgainAfter = 500 * Timeline.Millisecond;
 
     private readonly WholeMesh _mesh;
     private Snapshot _last;
-    private PlayerPath? _followed;
-    private long _lastLeftAt;
     private long _heardAt;
     private long _connectAt;
-    private long _numbering;
-    private long _malformed;
     private Func<long>? _logsOutFor;
 
     public SimulatedPlayer(WholeMesh mesh, ulong id, Role role, Func<Bot, PlayerInput>? play = null)
@@ -30,10 +24,9 @@ internal class SimulatedPlayer
         _mesh = mesh;
         Role = role;
         Id = new PlayerId(id);
-        Name = $"player-{id}";
-        Link = new PlayerLink(mesh, id);
-        Gateway = new SimulatedGateway(mesh, Id, Name);
-        Bot = play is null ? null : new Bot(this, mesh.Game!.Game, play);
+        Gateway = new SimulatedGateway(mesh, Id, $"player-{id}");
+        Link = new PlayerLink(mesh, Name, mesh.Time.Pick(int.MaxValue));
+        Bot = play is null ? null : new Bot(this, mesh, play);
         Client = NewClient();
         if (mesh.Script is null)
             mesh.Time.After(mesh.Time.Between(0, Script.TickLength), StepInTime);
@@ -41,7 +34,7 @@ internal class SimulatedPlayer
 
     public PlayerId Id { get; }
 
-    public string Name { get; }
+    public string Name => Gateway.PlayerName;
 
     public Role Role { get; }
 
@@ -57,10 +50,6 @@ internal class SimulatedPlayer
 
     /// <summary>Moves its head and hands, given its speed; null if they rest.</summary>
     public Func<float, QuantisedPose>? Motion { get; set; }
-
-    public ReadOnlySpan<BodyState> Bodies => Primary is { } primary ? primary.World.Bodies : [];
-
-    public ReadOnlySpan<AvatarState> Avatars => Primary is { } primary ? primary.World.Avatars : [];
 
     /// <summary>The sequence of its newest input.</summary>
     public uint Inputs => Client.Inputs.Made;
@@ -83,7 +72,7 @@ internal class SimulatedPlayer
     public bool IsSettled => _last.SafeInput == Inputs && IsPlaying;
 
     /// <summary>A server is authoritative for it, and its client knows that.</summary>
-    public bool IsPlaying => Client.Session.Acts && Primary is { HasTimedOut: false, Ended: null } &&
+    public bool IsPlaying => Client.Session.Acts && Primary is { IsOver: false, Ended: null } &&
         _mesh.Time.Now - _heardAt < 200 * Timeline.Millisecond;
 
     /// <summary>The connection on which it sends its inputs.</summary>
@@ -95,19 +84,6 @@ internal class SimulatedPlayer
     protected virtual bool WantsToPlay => true;
 
     protected IEnumerable<PlayerPath> Paths => Client.Session.Connections.Open.Cast<PlayerPath>();
-
-    /// <summary>The nearest thing to pick up; 0 if none is in sight.</summary>
-    public ulong NearestBody(Func<BodyState, bool> isMeant)
-    {
-        var (nearest, distance) = (0ul, double.MaxValue);
-        foreach (var body in Bodies)
-        {
-            if (body.Place.DistanceMetres(Client.Position) is var metres && metres < distance && isMeant(body))
-                (nearest, distance) = (body.Id.Value, metres);
-        }
-
-        return nearest;
-    }
 
     /// <summary>Its network is gone for a moment, and with it all connections.</summary>
     public virtual void LoseEverything(long microseconds = Timeline.Second)
@@ -131,19 +107,13 @@ internal class SimulatedPlayer
         ReplaceClient();
     }
 
-    public void LogOutInStorm(long microseconds)
-    {
-        if (_mesh.IsInStorm)
-            LogOut(() => _mesh.IsInStorm ? microseconds : Timeline.Second, waits: true);
-    }
-
     /// <summary>It logs in on another device. The first one freezes with its connections open.</summary>
     public void ChangeDevice()
     {
         _mesh.Time.Tell($"{Name} logs in on another device");
         _connectAt = _mesh.Time.Now;
         foreach (var path in Paths)
-            path.IsClosed = true;
+            path.IsOver = true;
         ReplaceClient();
     }
 
@@ -174,6 +144,45 @@ internal class SimulatedPlayer
             _mesh.Answers.Made(this, Primary!);
     }
 
+    public virtual void OnMessage(ServerConnection connection, ReadOnlySpan<byte> message, bool isMalformed)
+    {
+        // A snapshot that was overtaken may be a difference to one that the client no longer has.
+        if (isMalformed && (MessageKind)message[0] is not MessageKind.Snapshot and var kind)
+            _mesh.Observer.Fail($"{Name} is sent a message of kind {kind} that it cannot read");
+        if (ActionAnswer.TryRead(message, out var answer))
+            _mesh.Answers.Answered(Id, answer.Sequence);
+        if (_mesh.Lacks(Rule.FollowTheHighestEpoch))
+            Client.Session.Authority = default;
+    }
+
+    public void OnSnapshotRead(ServerConnection connection, in Snapshot snapshot)
+    {
+        _mesh.Observer.Shown(this, ((PlayerPath)connection).Process, ((PlayerPath)connection).LeftServerAt, snapshot);
+        foreach (var body in Bot is null && _mesh.Game is not null ? connection.World.BodiesMoved : [])
+        {
+            if (body.Type != 0 || body.ItemId.IsInBag)
+                _mesh.Observer.Fail($"{Name} is sent an entity that a client without the game cannot decode");
+        }
+    }
+
+    public void OnFollowed(in Snapshot first, bool isRenumbered)
+    {
+        _mesh.Time.Tell(
+            $"{Name} follows {Client.Server} at its epoch {first.PlayerEpoch} into {first.Region}@{first.RegionEpoch}, input {first.AppliedInput}");
+        if (isRenumbered)
+            ForgetInputs();
+        _mesh.Answers.Resumed(this, Primary!, first.AppliedInput);
+        _mesh.Observer.Followed(this, Primary!.Process, first);
+    }
+
+    public virtual void OnSnapshotApplied(in Snapshot snapshot)
+    {
+        _mesh.Observer.Followed(this, Primary!.Process, snapshot);
+        AcknowledgedAt = snapshot.SafeInput > _last.SafeInput ? _mesh.Time.Now : AcknowledgedAt;
+        _heardAt = _mesh.Time.Now;
+        _last = snapshot;
+    }
+
     /// <summary>Its action goes through the client's queue, as a game's does, so the client paces and retries it.</summary>
     protected virtual PlayerInput NextInput()
     {
@@ -185,27 +194,6 @@ internal class SimulatedPlayer
         Client.Frame();
         Client.Perform(input.Action, Bot?.Tails.GetValueOrDefault(input.Action));
         return input with { Action = default };
-    }
-
-    /// <summary>The client has processed a message.</summary>
-    protected virtual void Observe(PlayerPath path, ReadOnlySpan<byte> message)
-    {
-        if (_numbering != Client.Inputs.CountOffset)
-            Renumber();
-
-        var kind = (MessageKind)message[0];
-        if (kind == MessageKind.Snapshot)
-            ObserveSnapshot(path, new SnapshotReader(message).Tick);
-        else if (Client.Statistics.Malformed > _malformed)
-            _mesh.Observer.Fail($"{Name} is sent a message of kind {kind} that it cannot read");
-        else if (kind == MessageKind.Welcome && Welcome.TryRead(message, out var told))
-            Follow(path, new Snapshot(0, told.Region, told.RegionEpoch, told.PlayerEpoch, told.AppliedInput, 0, default, default));
-        else if (kind == MessageKind.ActionAnswer && ActionAnswer.TryRead(message, out var answer))
-            _mesh.Answers.Answered(Id, answer.Sequence);
-
-        _malformed = Client.Statistics.Malformed;
-        if (_mesh.Lacks(Rule.FollowTheHighestEpoch))
-            Client.Session.Authority = default;
     }
 
     private void StepInTime()
@@ -223,25 +211,13 @@ internal class SimulatedPlayer
             Extensions = _mesh.Script is null && Id.Value % 3 != 0 ? ExtensionList.Known : ProtocolExtensions.None,
             SeesOthers = Role != Role.Settler,
             Random = new Random(_mesh.Time.Pick(int.MaxValue)),
-            OpenConnection = Open,
+            OpenConnection = (place, reason, now, ticket, traffic) => new PlayerPath(_mesh, this, place, reason, now, traffic).Open(ticket),
         };
-        var client = new GameClient(Gateway, options, new DeviceTime(_mesh.Time));
-        client.Processed += (connection, message) => Observe((PlayerPath)connection, message);
+        var client = new GameClient(Gateway, options, new DeviceTime(_mesh.Time)) { Observer = this };
         client.StateChanged += OnStateChanged;
         client.Warned += warning => _mesh.Time.Tell($"{Name} is warned: {warning}");
-        client.ActionAnswered += result =>
-        {
-            if (result.Outcome == ActionOutcome.Done)
-                _mesh.Observer.Actions.Add(result.Kind);
-        };
+        client.ActionAnswered += _mesh.Observer.Answered;
         return client;
-    }
-
-    private PlayerPath Open(ServerPlace place, ConnectReason reason, TimeSpan now, byte[] ticket, TrafficCount traffic)
-    {
-        var path = new PlayerPath(_mesh, this, place, reason, now, traffic);
-        path.Open(Ticket.TryRead(ticket, out var read) ? read : throw new InvalidOperationException($"{Name} has a malformed ticket."));
-        return path;
     }
 
     private void SayGoodbye()
@@ -255,13 +231,11 @@ internal class SimulatedPlayer
     private void ReplaceClient()
     {
         Client = NewClient();
-        _malformed = 0;
-        Renumber();
+        ForgetInputs();
     }
 
-    private void Renumber()
+    private void ForgetInputs()
     {
-        _numbering = Client.Inputs.CountOffset;
         _mesh.Answers.SessionEnded(Id);
         _last = default;
         Turn = (Turn.Yaw, 0);
@@ -274,52 +248,6 @@ internal class SimulatedPlayer
             _connectAt = _mesh.Time.Now + ConnectAgainAfter;
         if (_mesh.Script is null && Client.Problem.Reason is ProblemReason.RulesBroken or ProblemReason.PlayedElsewhere)
             _mesh.Observer.Fail($"{Name} is thrown out without a cause: {Client.Problem.Text}");
-    }
-
-    private void ObserveSnapshot(PlayerPath path, uint tick)
-    {
-        if (Client.Statistics.Malformed > _malformed)
-            return;
-
-        foreach (var body in Bot is null && _mesh.Game is not null ? path.World.BodiesMoved : [])
-        {
-            if (body.Type != 0 || body.ItemId.IsInBag)
-                _mesh.Observer.Fail($"{Name} is sent an entity that a client without the game cannot decode");
-        }
-
-        _mesh.Observer.Shown(this, path.Process, path.TakenLeftAt, path.World.OwnAt(tick));
-        Follow(path, path.World.OwnAt(tick));
-    }
-
-    // Only what the client has believed counts, and not what was overtaken on the way.
-    private void Follow(PlayerPath path, in Snapshot shown)
-    {
-        if (path != Primary || Client.Session.Authority != new Authority(shown.PlayerEpoch, shown.Region, shown.RegionEpoch) ||
-            (shown.HasAuthorityOf(_last) && path.TakenLeftAt < _lastLeftAt))
-            return;
-
-        if (path != _followed)
-        {
-            _mesh.Answers.Resumed(this, path, shown.AppliedInput);
-            _mesh.Time.Tell($"{Name} follows {path.Server} at its epoch {shown.PlayerEpoch} into {shown.Region}@{shown.RegionEpoch}, " +
-                $"from input {shown.AppliedInput}");
-        }
-
-        if (shown.SafeInput > _last.SafeInput)
-            AcknowledgedAt = _mesh.Time.Now;
-        _mesh.Observer.Followed(this, path.Process, shown);
-        _followed = path;
-        _heardAt = _mesh.Time.Now;
-        _lastLeftAt = path.TakenLeftAt;
-
-        // A welcome has no state.
-        _last = shown.Tick > 0 ? shown : _last with
-        {
-            Region = shown.Region,
-            RegionEpoch = shown.RegionEpoch,
-            PlayerEpoch = shown.PlayerEpoch,
-            AppliedInput = shown.AppliedInput,
-        };
     }
 
     // The date stands still: a test that sets it ahead does not mean that the device has slept.

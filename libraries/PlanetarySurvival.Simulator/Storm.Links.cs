@@ -13,7 +13,7 @@ internal sealed partial class Storm
         var routes = new PathChanges(TimeSpan.FromSeconds(_time.Between(1.0, 2.0)), TimeSpan.FromMilliseconds(_time.Pick(3) * 50), false);
         _time.Tell($"{player.Name} is on the link {name}");
         player.Link.Conditions = profile with { PathChange = routes };
-        _time.After(Lasting(Second, 8 * Second), () => player.Link.Conditions = null);
+        _time.After(Lasting(Second, 8 * Second), () => player.Link.Conditions = PlayerLink.Usual);
     }
 
     public void StallLink()

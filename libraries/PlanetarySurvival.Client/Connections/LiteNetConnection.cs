@@ -9,7 +9,7 @@ using PlanetarySurvival.Contracts.Transport;
 namespace PlanetarySurvival.Client.Connections;
 
 /// <summary>A connection on the LiteNetLib transport: a <see cref="NetManager"/> in manual mode, which has a socket of its own and no thread.</summary>
-internal sealed class LiteNetConnection : ServerConnection
+internal sealed class LiteNetConnection : ReceiptConnection
 {
     // The server accepts a new address with the second packet from it. At the keep-alive rate, an idle connection could try the next way before that.
     private const int SilentPingMilliseconds = 100;
@@ -17,7 +17,6 @@ internal sealed class LiteNetConnection : ServerConnection
     private readonly TicketLayer _ticket;
     private readonly TrafficCount _traffic;
     private readonly RebindingPort _manager;
-    private readonly ReceiptLog _receipts;
 
     // Not handled inside LiteNetLib's callback, which would catch and log the game's exceptions.
     private readonly Queue<NetPacketReader> _received = [];
@@ -26,15 +25,14 @@ internal sealed class LiteNetConnection : ServerConnection
     private DenyReason? _ended;
     private bool _connected;
     private bool _hasSentMessage;
-    private TimeSpan _signOfLifeAt;
-    private TimeSpan _polledAt;
     private TimeSpan _updatedAt;
 
     public LiteNetConnection(ServerPlace place, ConnectReason reason, TimeSpan now, TicketLayer ticket, TrafficCount traffic)
         : base(place, reason, now)
     {
-        (_ticket, _traffic, _signOfLifeAt, _updatedAt) = (ticket, traffic, now, now);
-        _receipts = new ReceiptLog(Micros(now));
+        _ticket = ticket;
+        _traffic = traffic;
+        _updatedAt = now;
         var listener = new EventBasedNetListener();
         listener.PeerConnectedEvent += _ => _connected = true;
         listener.NetworkReceiveEvent += (_, reader, _, _) => _received.Enqueue(reader);
@@ -64,22 +62,9 @@ internal sealed class LiteNetConnection : ServerConnection
 
     public override (ulong Sent, ulong Received) Incoming => _ticket.Cipher?.Incoming ?? default;
 
-    public override TimeSpan SignOfLifeAt => _signOfLifeAt;
-
-    public override CongestionControl Control => _receipts.Control;
-
-    // The layer sends wherever the last datagram came from, so a way that works in one direction only is not kept.
-    protected override TimeSpan AnsweredAt => _signOfLifeAt;
-
-    public override bool HasRoom()
-    {
-        _receipts.Pass(Micros(_polledAt));
-        return Control.HasRoomForMessage;
-    }
-
     public override void Poll(TimeSpan now)
     {
-        _polledAt = now;
+        base.Poll(now);
         _manager.PollEvents();
     }
 
@@ -92,7 +77,7 @@ internal sealed class LiteNetConnection : ServerConnection
             if (!DatagramReceipt.TryRead(message, out var receipt))
                 return _taken is not null;
 
-            _receipts.Received(new SnapshotsSeen(receipt.Newest, receipt.Mask), Micros(_polledAt), receipt.Clock);
+            Receipts.Received(new SnapshotsSeen(receipt.Newest, receipt.Mask), Micros(PolledAt), receipt.Clock);
         }
     }
 
@@ -113,7 +98,7 @@ internal sealed class LiteNetConnection : ServerConnection
     protected override void SendDue(TimeSpan now)
     {
         _manager.PingInterval = IsProbing(now) ? ProbeMilliseconds
-            : now - _signOfLifeAt > SilentWayMax ? SilentPingMilliseconds
+            : now - SignOfLifeAt > SilentWayMax ? SilentPingMilliseconds
             : TransportLimits.KeepAliveMicros / 1000;
         _manager.ManualUpdate((float)(now - _updatedAt).TotalMilliseconds);
         _updatedAt = now;
@@ -127,9 +112,9 @@ internal sealed class LiteNetConnection : ServerConnection
     {
         _traffic.Sent(length);
         if (_hasSentMessage && _ticket.Cipher is { } cipher)
-            _receipts.Sent(cipher.Sent, length + CongestionControl.HeaderBytes, Micros(_polledAt));
+            Receipts.Sent(cipher.Sent, length + CongestionControl.HeaderBytes, Micros(PolledAt));
         else
-            _receipts.SentStream(length + CongestionControl.HeaderBytes);
+            Receipts.SentStream(length + CongestionControl.HeaderBytes);
     }
 
     private sealed class RebindingPort(INetEventListener listener, PacketLayerBase layer) : NetManager(listener, layer)
@@ -161,7 +146,8 @@ internal sealed class LiteNetConnection : ServerConnection
                     connection.Way = way;
             }
 
-            (connection._signOfLifeAt, endPoint) = (connection._polledAt, connection._peer!);
+            connection.NoteSignOfLife();
+            endPoint = connection._peer!;
         }
 
         public override void ProcessOutBoundPacket(ref IPEndPoint endPoint, ref byte[] data, ref int offset, ref int length)

@@ -20,8 +20,6 @@ internal sealed class NativeConnection(
 
     public override DenyReason? Ended => handshake.Refused ?? handshake.Connection?.Ended;
 
-    public override TimeSpan RoundTrip => TimeSpan.FromMicroseconds(handshake.Connection?.RoundTripMicros ?? 0);
-
     public override (ulong Sent, ulong Received) Incoming => handshake.Connection?.Incoming ?? default;
 
     public override TimeSpan SignOfLifeAt => handshake.Connection is { } end ? TimeSpan.FromMicroseconds(end.HeardAt) : OpenedAt;

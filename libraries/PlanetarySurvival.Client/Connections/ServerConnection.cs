@@ -46,7 +46,7 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     public abstract DenyReason? Ended { get; }
 
     /// <summary>Smoothed; zero before it was measured.</summary>
-    public abstract TimeSpan RoundTrip { get; }
+    public virtual TimeSpan RoundTrip => TimeSpan.FromMicroseconds(Control?.RoundTripMicros ?? 0);
 
     /// <summary>The mean deviation of the round trip.</summary>
     public TimeSpan Variation => TimeSpan.FromMicroseconds(Control?.VariationMicros ?? 0);
@@ -55,7 +55,7 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     public double LossOut => Control?.LossShare ?? 0;
 
     /// <summary>The datagrams that the server has sent, as far as is known, and how many of them have come.</summary>
-    public abstract (ulong Sent, ulong Received) Incoming { get; }
+    public virtual (ulong Sent, ulong Received) Incoming => default;
 
     /// <summary>Of the uplink; null before the connection stands.</summary>
     public abstract CongestionControl? Control { get; }
@@ -131,7 +131,9 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     public bool IsOnTrial(TimeSpan now) => Connected && IsRelayed && Way.Route is null && now - _wayTakenAt < SilentWayMax;
 
     /// <summary>Tells the server that the connection is over.</summary>
-    public abstract void SayClosed();
+    public virtual void SayClosed()
+    {
+    }
 
     public abstract void Dispose();
 

@@ -11,9 +11,6 @@ internal interface IGatewayRequests
 {
     string PlayerName { get; }
 
-    /// <summary>A random id, by which the gateway recognises this client's ticket requests.</summary>
-    Guid ClientId { get; }
-
     Task<FoundServer> FindServerAsync(TicketRequest wanted, CancellationToken cancellation);
 
     Task<string?> GetGameNameAsync();

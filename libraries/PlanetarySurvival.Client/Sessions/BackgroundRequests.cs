@@ -6,12 +6,12 @@ namespace PlanetarySurvival.Client.Sessions;
 /// <summary>Runs a client's gateway requests on the thread pool.</summary>
 internal sealed class BackgroundRequests(PlayerLogin login, GameClientOptions options) : IGatewayRequests
 {
+    private readonly Guid _client = Guid.NewGuid();
+
     public string PlayerName => login.Name;
 
-    public Guid ClientId { get; } = Guid.NewGuid();
-
     public Task<FoundServer> FindServerAsync(TicketRequest wanted, CancellationToken cancellation) =>
-        Task.Run(() => FindAsync(wanted, cancellation), CancellationToken.None);
+        Task.Run(() => FindAsync(wanted with { Client = _client }, cancellation), CancellationToken.None);
 
     public Task<string?> GetGameNameAsync() => Task.Run(() => login.GetGameNameAsync());
 

@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Client.Sessions;
 /// </summary>
 internal sealed class TicketSearch(IGatewayRequests gateway, GameClientOptions options) : IDisposable
 {
-    private TicketRequest _wanted = new(options.UseRelay, gateway.ClientId);
+    private TicketRequest _wanted = new(options.UseRelay, Client: default);
     private CancellationTokenSource? _cancellation;
     private Task<FoundServer>? _request;
     private TimeSpan _begunAt;

@@ -70,9 +70,6 @@ internal sealed class SeenWorld
 
     public SeenFarTier Far { get; } = new();
 
-    /// <summary>The player's own state in the recent snapshot of a tick; that of another tick if the snapshot was not read.</summary>
-    public ref readonly Snapshot OwnAt(uint tick) => ref _own[tick % SnapshotLimits.TicksKept];
-
     /// <summary>Reads a snapshot. False, with nothing changed, if it is malformed or differs from what did not come.</summary>
     public bool TryRead(ReadOnlySpan<byte> message, out Snapshot own)
     {
@@ -119,7 +116,7 @@ internal sealed class SeenWorld
         if (reader.Failed)
             return false;
 
-        var known = reader.KnownTick == 0 ? default : OwnAt(reader.KnownTick);
+        var known = reader.KnownTick == 0 ? default : _own[reader.KnownTick % SnapshotLimits.TicksKept];
         if (known.Tick != reader.KnownTick)
             return false;
 

@@ -1,6 +1,8 @@
+using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Voxels;
 
@@ -41,9 +43,9 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
     /// <summary>The same for its last connection of any kind.</summary>
     public DenyReason LastDenied { get; private set; }
 
-    public BodyState[] BodiesSeen => Bodies.ToArray();
+    public BodyState[] BodiesSeen => Primary?.World.Bodies.ToArray() ?? [];
 
-    public AvatarState[] AvatarsSeen => Avatars.ToArray();
+    public AvatarState[] AvatarsSeen => Primary?.World.Avatars.ToArray() ?? [];
 
     public uint SafeMax { get; private set; }
 
@@ -134,12 +136,9 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
         Primary!.Send(buffer.AsSpan(0, report.Write(buffer)), Delivery.Reliable);
     }
 
-    protected override PlayerInput NextInput() => _inputs[Inputs + 1] = Behaviour(Inputs + 1);
-
-    protected override void Observe(PlayerPath path, ReadOnlySpan<byte> message)
+    public override void OnMessage(ServerConnection connection, ReadOnlySpan<byte> message, bool isMalformed)
     {
-        var tick = Last.Tick;
-        base.Observe(path, message);
+        base.OnMessage(connection, message, isMalformed);
         var kind = (MessageKind)message[0];
         WasToldToWait |= kind == MessageKind.Wait;
         Welcomes += kind == MessageKind.Welcome ? 1 : 0;
@@ -147,16 +146,14 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
             Answers[answer.Sequence] = answer;
         else if (ReportAnswer.TryRead(message, out var reported))
             ReportAnswers.Add(reported);
-        else if (path != Primary)
-            return;
-        else if (kind == MessageKind.Snapshot && Last.Tick != tick)
-            NoteSnapshot();
-        else if (GroundDelta.TryRead(message, out var delta))
+        else if (connection == Primary && GroundDelta.TryRead(message, out var delta))
             Assert.True(Ground.TryTake(delta.Chunk, delta.Stamp, delta.IsChange, delta.Delta), $"{_scenario.At}: edits of {delta.Chunk}");
     }
 
-    private void NoteSnapshot()
+    public override void OnSnapshotApplied(in Snapshot snapshot)
     {
+        base.OnSnapshotApplied(snapshot);
+
         // An isolated player was logged out, and its inputs are numbered anew.
         if (LastDenied == DenyReason.Isolated && Last.AppliedInput < SafeMax)
         {
@@ -180,4 +177,6 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
         if (Last.SafeInput > SafeMax)
             _safeInventory = _inventoryAt.TryGetValue(SafeMax = Last.SafeInput, out var inventory) ? inventory : null;
     }
+
+    protected override PlayerInput NextInput() => _inputs[Inputs + 1] = Behaviour(Inputs + 1);
 }
