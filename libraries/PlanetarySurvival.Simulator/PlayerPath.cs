@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
@@ -20,7 +21,8 @@ internal sealed class PlayerPath(
     private const long MeasureEvery = 100 * Timeline.Millisecond;
 
     private readonly Timeline _time = mesh.Time;
-    private readonly long[] _arrivals = new long[3];
+    private readonly Queue<StrongBox<Action>>[] _toClient = [[], [], []];
+    private readonly Queue<StrongBox<Action>> _toServer = [];
     private readonly Queue<(long LeftAt, byte[] Message)> _inbox = [];
     private readonly ReceiptLog _snapshots = new(mesh.Time.Now);
     private (long LeftAt, byte[] Message) _taken;
@@ -28,7 +30,6 @@ internal sealed class PlayerPath(
     private SnapshotsSeen _packetsArrived;
     private long _measuredAt;
     private long _heardAt = mesh.Time.Now;
-    private long _arrivalAtServer;
     private DenyReason? _ended;
     private bool _isOpen;
     private bool _isConnected;
@@ -147,13 +148,10 @@ internal sealed class PlayerPath(
 
     private void ToClient(Delivery delivery, int bytes, Action arrive)
     {
-        if (IsOver)
-            return;
-
-        if (player.Link.ArrivalFrom(Server, bytes) is { } at)
-            _time.At(delivery == Delivery.Unreliable ? at : _arrivals[(int)delivery] = Math.Max(_arrivals[(int)delivery] + 1, at), Arrive);
-        else if (delivery != Delivery.Unreliable && Process.IsAlive)
-            _time.After(RepeatEvery, () => ToClient(delivery, bytes, arrive));
+        if (delivery != Delivery.Unreliable)
+            SendInOrder(_toClient[(int)delivery], () => IsOver ? _time.Now : player.Link.ArrivalFrom(Server, bytes), Arrive);
+        else if (!IsOver && player.Link.ArrivalFrom(Server, bytes) is { } arrival)
+            _time.At(arrival, Arrive);
 
         void Arrive()
         {
@@ -167,11 +165,29 @@ internal sealed class PlayerPath(
         }
     }
 
-    private void ToServer(int bytes, Action arrive)
+    private void ToServer(int bytes, Action arrive) =>
+        SendInOrder(_toServer, () => player.Link.ArrivalAt(Server, bytes), () => Process.Do(arrive));
+
+    // A lost message is repeated, and holds up the later ones of its stream.
+    private void SendInOrder(Queue<StrongBox<Action>> stream, Func<long?> send, Action deliver)
     {
-        if (player.Link.ArrivalAt(Server, bytes) is { } arrival)
-            _time.At(_arrivalAtServer = Math.Max(_arrivalAtServer + 1, arrival), () => Process.Do(arrive));
-        else if (Process.IsAlive)
-            _time.After(RepeatEvery, () => ToServer(bytes, arrive));
+        var slot = new StrongBox<Action>();
+        stream.Enqueue(slot);
+        Try();
+
+        void Try()
+        {
+            if (send() is { } arrival)
+                _time.At(arrival, Arrive);
+            else if (Process.IsAlive)
+                _time.After(RepeatEvery, Try);
+        }
+
+        void Arrive()
+        {
+            slot.Value = deliver;
+            while (stream.TryPeek(out var next) && next.Value is not null)
+                stream.Dequeue().Value!();
+        }
     }
 }
