@@ -159,7 +159,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     [InlineData(Rule.ArrivalIsSafe, "I3:", 9)]
     [InlineData(Rule.TargetRefuses, "I2:", 1)]
     [InlineData(Rule.TargetAnswers, "I3:", 1)]
-    [InlineData(Rule.JoinRaisesTheEpoch, "there is trouble left: player", 1)]
+    [InlineData(Rule.JoinRaisesTheEpoch, "I2:", 1)]
     [InlineData(Rule.WorldClock, "F5:", 1)]
     [InlineData(Rule.FollowTheHighestEpoch, "I2:", 2)]
     [Trait("Tier", "2")]
