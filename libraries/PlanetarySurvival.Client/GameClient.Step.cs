@@ -115,8 +115,12 @@ public sealed partial class GameClient
 
         _chat.Follow();
         _actions.Resume(welcome.AppliedInput, connection);
-        if (tookOver)
-            GoOnFrom(new Snapshot(0, welcome.Region, welcome.RegionEpoch, welcome.PlayerEpoch, welcome.AppliedInput, 0, default, default));
+
+        // A server that has given the player up sends no terrain until it is told again, even if no other has taken over meanwhile.
+        if (!tookOver)
+            TellTerrain();
+        else
+            GoOnFrom(new(0, welcome.Region, welcome.RegionEpoch, welcome.PlayerEpoch, welcome.AppliedInput, 0, default, default));
     }
 
     private void OnSnapshot(ServerConnection connection, in Snapshot snapshot)
@@ -182,9 +186,11 @@ public sealed partial class GameClient
         _playback.Restart();
         _followedAt = _clock.Now;
         _session.Primary!.HasSaidHello = false;
-        _session.Primary.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
+        TellTerrain();
         Observer?.OnFollowed(first, isRenumbered: _inputs.CountOffset != numbering);
     }
+
+    private void TellTerrain() => _session.Primary!.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
 
     private void Hear(uint tick, SeenWorld world)
     {

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
 
@@ -71,6 +72,7 @@ internal sealed partial class WholeMesh
             player.IsDone = true;
         RunUntil(Settling, Unsettled, "not everything was settled");
         RunUntil(Settling, () => Answers.IsSettled ? [] : ["actions"], "there is no answer to");
+        RunUntil(Settling, StaleTerrain, "a client's terrain differs from its server's");
         if (Observer.Violation is null)
             StopAll();
         return Observer.Violation is { } violation ? $"seed {_seed}, {Time.Now / 1e6:0.000} s: {violation}" : null;
@@ -224,6 +226,13 @@ internal sealed partial class WholeMesh
 
     private IEnumerable<string> Unsettled() =>
         from player in Players where !player.IsSettled select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
+
+    private IEnumerable<string> StaleTerrain() =>
+        from player in Players
+        from side in Enumerable.Range(0, player.Server is null ? 0 : 27)
+        let chunk = ChunkId.At(player.Place).Neighbour(side % 3 - 1, side / 3 % 3 - 1, side / 9 - 1)
+        where !player.Server!.World.Ground.Encode(chunk).SequenceEqual(new GroundLedger(player.Client.Field!).Encode(chunk))
+        select $"{player.Name} in {chunk}";
 
     public IEnumerable<string> Troubles()
     {

@@ -54,6 +54,20 @@ public sealed class GroundTests
         Assert.Contains(ChunkId.At(stage.Client.Position), Assert.Single(second.GroundTold).Select(held => held.Chunk));
     }
 
+    [Fact]
+    public async Task A_server_that_gets_the_player_back_is_told_again_which_edits_are_known()
+    {
+        using var stage = new Stage();
+        var server = await stage.PlayAsync();
+        stage.RunUntil(() => server.GroundTold.Count == 1);
+
+        var player = server.Acting!.Copy();
+        player.RegionEpoch++;
+        server.TakeOver(player);
+
+        stage.RunUntil(() => server.GroundTold.Count == 2);
+    }
+
     private static void AssertSameGround(TestGameServer server, Stage stage)
     {
         var feet = stage.Client.Position;
