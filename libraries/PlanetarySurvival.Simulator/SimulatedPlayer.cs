@@ -17,6 +17,7 @@ internal class SimulatedPlayer : IClientObserver
     private Snapshot _last;
     private long _heardAt;
     private long _connectAt;
+    private long _safeBroken;
     private Func<long>? _logsOutFor;
 
     public SimulatedPlayer(WholeMesh mesh, ulong id, Role role, Func<Bot, PlayerInput>? play = null)
@@ -181,6 +182,12 @@ internal class SimulatedPlayer : IClientObserver
         AcknowledgedAt = snapshot.SafeInput > _last.SafeInput ? _mesh.Time.Now : AcknowledgedAt;
         _heardAt = _mesh.Time.Now;
         _last = snapshot;
+
+        // Only a gatherer's inventory changes by nothing but its own inputs.
+        var broken = Role == Role.Gatherer ? Client.Statistics.InputsSafeBroken : Client.Inputs.SafeBroken;
+        if (broken > _safeBroken)
+            _mesh.Observer.Lost($"I2: the client of {Name} reports that acknowledged inputs were lost");
+        _safeBroken = broken;
     }
 
     /// <summary>Its action goes through the client's queue, as a game's does, so the client paces and retries it.</summary>

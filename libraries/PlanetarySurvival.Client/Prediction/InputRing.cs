@@ -22,6 +22,9 @@ internal sealed class InputRing
     // Made with the first action, which load generators never have.
     private ActionContext[]? _contexts;
 
+    // The last input that a server has called safe. Safe can be higher: it covers an earlier client's inputs, which cannot be sent again.
+    private uint _promised;
+
     /// <summary>Sequence of the newest input; 0 before the first.</summary>
     public uint Made { get; private set; }
 
@@ -82,7 +85,8 @@ internal sealed class InputRing
         if (applied > Made)
             BeginAfter(applied);
 
-        Safe = Math.Max(Safe, Math.Min(safe, applied));
+        _promised = Math.Max(_promised, Math.Min(safe, applied));
+        Safe = Math.Max(Safe, _promised);
         Applied = applied;
     }
 
@@ -94,8 +98,8 @@ internal sealed class InputRing
     public void Resume(uint applied)
     {
         // The database row has no input number, so 0 says nothing of its age: AcknowledgedInventory judges it.
-        if (applied < Safe && applied > 0)
-            SafeBroken += Safe - applied;
+        if (applied < _promised && applied > 0)
+            SafeBroken += _promised - applied;
 
         if (applied == 0 ? Safe > 0 || Made > BacklogAtLoginMax : applied < Safe && applied + 1 < Oldest)
         {
@@ -133,6 +137,7 @@ internal sealed class InputRing
     private void BeginAfter(uint applied)
     {
         CountOffset += (long)Made - applied;
+        _promised = Math.Min(_promised, applied);
         Made = Applied = Safe = applied;
         Oldest = applied + 1;
     }

@@ -59,13 +59,14 @@ public sealed class GroundTests
     {
         using var stage = new Stage();
         var server = await stage.PlayAsync();
-        stage.RunUntil(() => server.GroundTold.Count == 1);
+        stage.Run(10);
 
         var player = server.Acting!.Copy();
         player.RegionEpoch++;
         server.TakeOver(player);
+        stage.Run(10);
 
-        stage.RunUntil(() => server.GroundTold.Count == 2);
+        Assert.Equal(2, server.GroundTold.Count);
     }
 
     private static void AssertSameGround(TestGameServer server, Stage stage)

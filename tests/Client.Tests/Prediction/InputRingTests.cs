@@ -65,6 +65,20 @@ public sealed class InputRingTests
     }
 
     [Theory]
+    [InlineData(95, 0)]
+    [InlineData(80, 10)]
+    public void Of_the_inputs_of_an_earlier_client_only_those_that_were_called_safe_count_as_broken(uint applied, long broken)
+    {
+        var ring = new InputRing();
+        ring.Resume(100);
+        ring.Acknowledge(100, 90);
+
+        ring.Resume(applied);
+
+        Assert.Equal((applied + 1, broken), (ring.FirstToSend, ring.SafeBroken));
+    }
+
+    [Theory]
     [InlineData(100, 0)]
     [InlineData(500, 500)]
     public void After_a_server_that_acknowledged_nothing_only_a_short_backlog_is_sent_again(int made, int lost)
