@@ -142,7 +142,9 @@ public sealed partial class GameClient
         var isNewest = snapshot.Tick > connection.Seen.Tick;
         if (tookOver || (isNewest && snapshot.AppliedInput < _inputs.Applied))
             _actions.Resume(snapshot.AppliedInput, connection);
-        if (tookOver)
+
+        // The same server may have recovered the player from before the first input of this client, and would wait for the gap for ever.
+        if (tookOver || (isNewest && snapshot.AppliedInput + 1 < _inputs.Oldest))
             GoOnFrom(snapshot);
         connection.Seen = connection.Seen.With(snapshot.Tick);
         Hear(snapshot.Tick, connection.World);

@@ -12,7 +12,7 @@ internal interface IClientObserver
     /// <summary>The client goes on from this snapshot, which is the newest of its primary.</summary>
     void OnSnapshotApplied(in Snapshot snapshot);
 
-    /// <summary>Another connection has become the primary. If a welcome has made it so, the snapshot has tick 0 and no state.</summary>
+    /// <summary>The client resumes its inputs, usually on a new primary. After a welcome, the snapshot has tick 0 and no state.</summary>
     void OnFollowed(in Snapshot first, bool isRenumbered);
 
     /// <summary>The client has processed a message of any kind.</summary>

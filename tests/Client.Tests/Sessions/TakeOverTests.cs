@@ -74,6 +74,28 @@ public sealed class TakeOverTests
     }
 
     [Fact]
+    public async Task A_new_client_goes_on_when_its_server_recovers_the_region_without_the_last_inputs_of_the_client_before()
+    {
+        using var stage = new Stage();
+        var server = stage.Server("game-server-0");
+        var player = TestGameServer.AtSpawn(Stage.Player);
+        player.Applied = 100;
+        player.Safe = 90;
+        server.Begin = player.Copy;
+        server.MakesSafe = false;
+        await stage.PlayAsync(server);
+        stage.Run(10);
+
+        player.RegionEpoch++;
+        player.Applied = 95;
+        server.TakeOver(player);
+        stage.Run(ProtocolLimits.TickRate);
+
+        Assert.InRange(player.Applied, 150u, 200u);
+        Assert.Equal(0, stage.Client.Statistics.InputsSafeBroken);
+    }
+
+    [Fact]
     public async Task A_standby_that_welcomes_the_player_after_a_long_silence_counts_as_a_lost_session()
     {
         using var stage = new Stage();
