@@ -32,7 +32,7 @@ internal sealed class SimulatedGateway(WholeMesh mesh, PlayerId player, string n
 
         // A directed test expects its players in the world within a second.
         if (Locate()?.Name is not { } server)
-            return Refuse(new(GatewayFailure.Unavailable, "No server has the player.", TimeSpan.FromSeconds(mesh.Script is null ? 1 : 0.5)));
+            return Refuse(new(GatewayFailure.Unavailable, "No server is known.", TimeSpan.FromSeconds(mesh.Script is null ? 1 : 0.5)));
 
         mesh.Time.Tell($"{name} gets a ticket for {server}, session {_session + 1}");
         var ticket = new GameTicket(server, Host, Port, Issue(++_session, server, isStandby: false), default, default, _session, player);
@@ -49,8 +49,9 @@ internal sealed class SimulatedGateway(WholeMesh mesh, PlayerId player, string n
     /// <summary>The message with which a server passes on its offer, as <c>ClientSender</c> writes it.</summary>
     public byte[] Write(OfferStandby offer)
     {
+        var ticket = Issue(offer.Session, offer.Server, isStandby: true);
         var bytes = new byte[StandbyOffer.SizeMax];
-        return bytes[..new StandbyOffer(offer.Server, Host, Port, default, Issue(offer.Session, offer.Server, isStandby: true)).Write(bytes)];
+        return bytes[..new StandbyOffer(offer.Server, Host, Port, default, ticket).Write(bytes)];
     }
 
     private byte[] Issue(ulong session, string server, bool isStandby)

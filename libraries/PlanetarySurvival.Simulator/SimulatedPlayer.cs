@@ -8,7 +8,7 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Simulator;
 
-/// <summary>A person with a <see cref="GameClient"/>: plays it in virtual time, and tells the oracles what it receives and believes.</summary>
+/// <summary>Plays a <see cref="GameClient"/> in virtual time, and tells the oracles what it receives and believes.</summary>
 internal class SimulatedPlayer : IClientObserver
 {
     private const long ConnectAgainAfter = 500 * Timeline.Millisecond;
@@ -168,8 +168,8 @@ internal class SimulatedPlayer : IClientObserver
 
     public void OnFollowed(in Snapshot first, bool isRenumbered)
     {
-        _mesh.Time.Tell(
-            $"{Name} follows {Client.Server} at its epoch {first.PlayerEpoch} into {first.Region}@{first.RegionEpoch}, input {first.AppliedInput}");
+        _mesh.Time.Tell($"{Name} follows {Client.Server} at its epoch {first.PlayerEpoch} into {first.Region}@{first.RegionEpoch}, " +
+            $"from input {first.AppliedInput}");
         if (isRenumbered)
             ForgetInputs();
         _mesh.Answers.Resumed(this, Primary!, first.AppliedInput);
