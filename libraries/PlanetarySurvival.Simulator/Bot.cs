@@ -23,7 +23,7 @@ public sealed class Bot
     /// <summary>Its player.</summary>
     public PlayerId Id => _player.Id;
 
-    /// <summary>The number of the input that is asked for. The client sends actions <see cref="PlayerAction.TicksBetween"/> apart.</summary>
+    /// <summary>The input that is asked for. The client sends actions <see cref="PlayerAction.TicksBetween"/> inputs apart.</summary>
     public uint Tick => _player.Inputs + 1;
 
     /// <summary>Where its feet are.</summary>
