@@ -91,10 +91,13 @@ internal sealed class Session : IDisposable
     {
         StandByAsOffered();
         _departures.Watch(_connections.Open, _now);
-        if (_candidate is { } candidate && _now - candidate.OpenedAt > _options.WelcomeMax)
+
+        // After a welcome with an older authority, only the next login can tell a stale copy from a rollback.
+        var isOutdated = _outdatedLogin == _login;
+        if (_candidate is { } candidate && _now - candidate.OpenedAt > (isOutdated ? _options.StandbyGrace : _options.WelcomeMax))
         {
             GiveUp(candidate);
-            _search.Retry(NotAdmitted(candidate), _now);
+            _search.Retry(NotAdmitted(candidate), _now, isOutdated ? TimeSpan.Zero : null);
         }
 
         switch (State)

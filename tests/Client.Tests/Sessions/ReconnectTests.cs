@@ -73,6 +73,9 @@ public sealed class ReconnectTests
         Assert.Equal(ClientState.Reconnecting, stage.Client.State);
 
         stage.Gateway.Session = 3;
+        var waitedFrom = stage.Clock.GetTimestamp();
+        stage.RunUntil(() => stage.Client.PendingTicket is not null || stage.Client.State == ClientState.Playing);
+        Assert.InRange(stage.Clock.GetElapsedTime(waitedFrom).TotalSeconds, 1, 4);
         stage.RunUntil(() => stage.Client.State == ClientState.Playing);
         Assert.Equal(second.Name, stage.Client.Server);
     }
