@@ -32,7 +32,8 @@ public sealed partial class GameClient
 
     private static double Ticks(TimeSpan time) => time.TotalSeconds * ProtocolLimits.TickRate;
 
-    private void Receive()
+    /// <summary>The simulator calls it before a step, so that its players choose their input by the newest state.</summary>
+    internal void Receive()
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         _clock.Step();
@@ -49,9 +50,11 @@ public sealed partial class GameClient
 
     private void OnMessage(ServerConnection connection, ReadOnlySpan<byte> message)
     {
+        var malformed = Statistics.Malformed;
         switch (message.IsEmpty ? MessageKind.None : (MessageKind)message[0])
         {
-            case MessageKind.Snapshot when connection.World.TryRead(message, out var snapshot):
+            case MessageKind.Snapshot when TryRead(connection.World, message, out var snapshot):
+                Observer?.OnSnapshotRead(connection, snapshot);
                 OnSnapshot(connection, snapshot);
                 break;
             case MessageKind.Welcome when Welcome.TryRead(message, out var welcome) && welcome.Player == Player:
@@ -91,7 +94,12 @@ public sealed partial class GameClient
                 Statistics.Malformed++;
                 break;
         }
+
+        Observer?.OnMessage(connection, message, isMalformed: Statistics.Malformed > malformed);
     }
+
+    private bool TryRead(SeenWorld world, ReadOnlySpan<byte> message, out Snapshot own) =>
+        _seesOthers ? world.TryRead(message, out own) : world.TryReadOwn(message, out own);
 
     private void OnWelcome(ServerConnection connection, in Welcome welcome)
     {
@@ -107,8 +115,12 @@ public sealed partial class GameClient
 
         _chat.Follow();
         _actions.Resume(welcome.AppliedInput, connection);
-        if (tookOver)
-            GoOnFrom(welcome.AppliedInput);
+
+        // A server that has given the player up sends no terrain until it is told again, even if no other has taken over meanwhile.
+        if (!tookOver)
+            TellTerrain();
+        else
+            GoOnFrom(new(0, welcome.Region, welcome.RegionEpoch, welcome.PlayerEpoch, welcome.AppliedInput, 0, default, default));
     }
 
     private void OnSnapshot(ServerConnection connection, in Snapshot snapshot)
@@ -130,8 +142,10 @@ public sealed partial class GameClient
         var isNewest = snapshot.Tick > connection.Seen.Tick;
         if (tookOver || (isNewest && snapshot.AppliedInput < _inputs.Applied))
             _actions.Resume(snapshot.AppliedInput, connection);
-        if (tookOver)
-            GoOnFrom(snapshot.AppliedInput);
+
+        // The same server may have recovered the player from before the first input of this client, and would wait for the gap for ever.
+        if (tookOver || (isNewest && snapshot.AppliedInput + 1 < _inputs.Oldest))
+            GoOnFrom(snapshot);
         connection.Seen = connection.Seen.With(snapshot.Tick);
         Hear(snapshot.Tick, connection.World);
         if (isNewest)
@@ -152,8 +166,10 @@ public sealed partial class GameClient
             Statistics.Malformed++;
     }
 
-    private void GoOnFrom(uint applied)
+    private void GoOnFrom(in Snapshot first)
     {
+        var applied = first.AppliedInput;
+
         // A game's rules change the inventory without an input, so any inventory may come back.
         if (applied == 0 && IsGameActive)
             _acknowledged.Forget();
@@ -172,8 +188,11 @@ public sealed partial class GameClient
         _playback.Restart();
         _followedAt = _clock.Now;
         _session.Primary!.HasSaidHello = false;
-        _session.Primary.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
+        TellTerrain();
+        Observer?.OnFollowed(first, isRenumbered: _inputs.CountOffset != numbering);
     }
+
+    private void TellTerrain() => _session.Primary!.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
 
     private void Hear(uint tick, SeenWorld world)
     {
@@ -208,6 +227,7 @@ public sealed partial class GameClient
         _session.Play();
         if (_inputs.IsFull)
             _session.StandStill(InputsNotSafe);
+        Observer?.OnSnapshotApplied(snapshot);
     }
 
     private void ShowCorrection(Vector3 correction, byte? teleportCount)

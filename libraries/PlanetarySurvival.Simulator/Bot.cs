@@ -1,48 +1,47 @@
-using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;
 
-/// <summary>What a simulated player's client knows. Nothing is predicted, so all of it is a round trip old.</summary>
+/// <summary>What a simulated player's <c>GameClient</c> knows. Its place and items are predicted; the rest is a round trip old.</summary>
 public sealed class Bot
 {
     private readonly SimulatedPlayer _player;
-    private readonly GameDefinition _game;
+    private readonly WholeMesh _mesh;
 
-    internal Bot(SimulatedPlayer player, GameDefinition game, Func<Bot, PlayerInput> play)
+    internal Bot(SimulatedPlayer player, WholeMesh mesh, Func<Bot, PlayerInput> play)
     {
         _player = player;
-        _game = game;
+        _mesh = mesh;
         Play = play;
-        Components = new KnownComponents(game);
     }
 
     /// <summary>Its player.</summary>
     public PlayerId Id => _player.Id;
 
-    /// <summary>The number of the input that is asked for. Actions need to be <see cref="PlayerAction.TicksBetween"/> inputs apart.</summary>
+    /// <summary>The input that is asked for. The client sends actions <see cref="PlayerAction.TicksBetween"/> inputs apart.</summary>
     public uint Tick => _player.Inputs + 1;
 
     /// <summary>Where its feet are.</summary>
-    public WorldPosition Place => _player.Place;
+    public WorldPosition Place => _player.Client.Position;
 
     /// <summary>The game's content.</summary>
-    public GameContent Content => _game.Content;
+    public GameContent Content => _mesh.Content;
 
     /// <summary>What it carries.</summary>
-    public Stock Items => new(_player.Last.Inventory, Components.Bag);
+    public Stock Items => _player.Client.Items;
 
     internal Func<Bot, PlayerInput> Play { get; }
 
-    internal KnownComponents Components { get; }
+    /// <summary>The tails of the actions that it has made; the newest counts.</summary>
+    internal Dictionary<PlayerAction, byte[]?> Tails { get; } = [];
 
-    /// <summary>The tails of the actions that it has made, by input.</summary>
-    internal Dictionary<(uint Sequence, PlayerAction Action), byte[]> Tails { get; } = [];
+    private GameDefinition Game => _mesh.Game!.Game;
 
     /// <summary>Returns one of its own components.</summary>
     public TComponent Own<TComponent>()
@@ -54,17 +53,17 @@ public sealed class Bot
     public TComponent Read<TComponent>(EntityId entity)
         where TComponent : unmanaged
     {
-        var layout = _game.LayoutOf<TComponent>(Layout.Roles.Component);
-        return layout.Decode<TComponent>(ComponentBlock.Find(Components.Of(entity), layout.Number));
+        var layout = Game.LayoutOf<TComponent>(Layout.Roles.Component);
+        return layout.Decode<TComponent>(ComponentBlock.Find(_player.Client.Feed.Components.Of(entity), layout.Number));
     }
 
     /// <summary>Returns the nearest entity, structure or item drop in view with this name of its type or item; null if there is none.</summary>
     public Entity? Nearest(string name)
     {
         var nearest = default(Entity?);
-        foreach (var body in _player.Bodies)
+        foreach (var body in _player.Primary!.World.Bodies)
         {
-            var place = _game.TypeOf(body.Type) is { Motion: EntityMotion.Walking } walker
+            var place = Game.TypeOf(body.Type) is { Motion: EntityMotion.Walking } walker
                 ? Vertical.Above(body.Place, -walker.Shape.HalfY)
                 : body.Place;
             var metres = place.DistanceMetres(Place);
@@ -93,14 +92,13 @@ public sealed class Bot
     public PlayerAction Perform<TAction>(TAction action, EntityId target = default)
         where TAction : unmanaged
     {
-        var encoded = GameAction.Of(_game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right, out var tail);
-        if (tail is not null)
-            Tails[(Tick, encoded)] = tail;
+        var encoded = GameAction.Of(Game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right, out var tail);
+        Tails[encoded] = tail;
         return encoded;
     }
 
     /// <summary>Returns the entity in one of its hands; none if that is empty.</summary>
-    public EntityId HeldIn(Hand hand) => HeldEntity.In(Components.Of(Id), hand, stackalloc byte[HeldEntity.PlayerBytes]).Id;
+    public EntityId HeldIn(Hand hand) => _player.Client.HeldIn(hand);
 
     /// <summary>
     /// Logs out once its inputs are acknowledged, and comes back with <see cref="Tick"/> at 1. It stays once the faults are over.
@@ -110,13 +108,14 @@ public sealed class Bot
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(time, TimeSpan.FromSeconds(15));
-        _player.LogOutInStorm((long)time.TotalMicroseconds);
+        if (_mesh.IsInStorm)
+            _player.LogOut(() => _mesh.IsInStorm ? (long)time.TotalMicroseconds : Timeline.Second, waits: true);
     }
 
-    private IEnumerable<Entity> PlayersInView() => _player.Avatars.ToArray().Select(avatar =>
+    private IEnumerable<Entity> PlayersInView() => _player.Primary!.World.Avatars.ToArray().Select(avatar =>
         new Entity { Id = avatar.Id, Place = avatar.Place, Metres = avatar.Place.DistanceMetres(Place), IsUpright = true });
 
     private string? NameOf(in BodyState body) => body.Type != 0
-        ? _game.TypeOf(body.Type)?.Name
+        ? Game.TypeOf(body.Type)?.Name
         : Content.FindStructure(body.ItemId.Number)?.Name ?? Content.FindItem(body.ItemId)?.Name;
 }

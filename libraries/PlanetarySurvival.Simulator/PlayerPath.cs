@@ -1,129 +1,194 @@
-using PlanetarySurvival.Client.Snapshots;
+using System.Runtime.CompilerServices;
+using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Contracts.Transport;
+using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>
-/// One player's connection to one server, as the transport makes it: what is unreliable may get lost or be overtaken, the rest comes once and in order, and
-/// nothing comes twice. The server's congestion control is the one that it uses for LiteNetLib.
+/// Both ends of a client's connection to one server, in place of the transport. Unreliable messages may be lost or reordered, the others
+/// arrive in order, and none arrives twice. Both ends use the congestion control that they use on LiteNetLib.
 /// </summary>
-internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameServerProcess server, int connection)
+internal sealed class PlayerPath(
+    WholeMesh mesh, SimulatedPlayer player, ServerPlace place, ConnectReason reason, TimeSpan now, TrafficCount traffic)
+    : ReceiptConnection(place, reason, now)
 {
     private const long SilenceMax = 5 * Timeline.Second;
     private const long RepeatEvery = 60 * Timeline.Millisecond;
     private const long MeasureEvery = 100 * Timeline.Millisecond;
 
     private readonly Timeline _time = mesh.Time;
-    private readonly long[] _arrivals = new long[3];
+    private readonly Queue<StrongBox<Action>>[] _toClient = [[], [], []];
+    private readonly Queue<StrongBox<Action>> _toServer = [];
+    private readonly Queue<(long LeftAt, byte[] Message)> _inbox = [];
     private readonly ReceiptLog _snapshots = new(mesh.Time.Now);
+    private (long LeftAt, byte[] Message) _taken;
+    private uint _packetsSent;
+    private SnapshotsSeen _packetsArrived;
     private long _measuredAt;
     private long _heardAt = mesh.Time.Now;
-    private long _arrivalAtServer;
-    private long? _timedOutAt;
+    private DenyReason? _ended;
     private bool _isOpen;
-    private bool _isOver;
+    private bool _isConnected;
 
-    public int Connection { get; } = connection;
+    public int Connection { get; } = mesh.NextConnection();
 
-    public GameServerProcess Server { get; } = server;
+    public GameServerProcess Process { get; private set; } = mesh.Servers[place.Server];
 
-    /// <summary>What this connection's snapshots have shown.</summary>
-    public SeenWorld World { get; } = new();
+    /// <summary>One end has dropped the connection, and sends and receives nothing on it any more.</summary>
+    public bool IsOver { get; set; }
 
-    public SnapshotsSeen Seen { get; set; }
+    /// <summary>When the message that the client is processing left the server.</summary>
+    public long LeftServerAt => _taken.LeftAt;
 
-    /// <summary>The server has dropped this connection, and sends and receives nothing on it any more.</summary>
-    public bool HasTimedOut => _timedOutAt is not null;
+    public override bool Connected => _isConnected;
 
-    /// <summary>How long ago the server dropped this connection after a time-out; 0 while it sends keep-alives.</summary>
-    public long SilentFor => _time.Now - _timedOutAt ?? 0;
+    public override DenyReason? Ended => _ended;
 
-    public void Open(Ticket ticket, ConnectReason reason) => ToServer(bytes: 0, () =>
+    /// <summary>Repeats the request until a process of the server's name is there to accept it.</summary>
+    public PlayerPath Open(byte[] ticket)
     {
-        _isOpen = true;
-        Server.ClientUp(this, ticket, reason);
-    });
+        Process = mesh.Servers[Server];
+        if (Process.IsAlive)
+            ToServer(bytes: 0, Accept);
+        else if (!IsOver)
+            _time.After(TransportLimits.RequestMicros, () => Open(ticket));
+        return this;
 
-    /// <summary>Inputs: the next packet repeats what is lost.</summary>
-    public void Send(byte[] message)
-    {
-        if (ArrivalAtServer(message.Length) is not { } arrival)
-            return;
-
-        _time.At(arrival, () => Server.Do(() =>
+        void Accept()
         {
-            _snapshots.ReceivedFromClient(message, _time.Now);
-            Server.ClientMessage(this, message);
-        }));
+            _isOpen = Ticket.TryRead(ticket, out var read);
+            Process.ClientUp(this, read, Reason);
+            ToClient(Delivery.Reliable, bytes: 0, () => { });
+        }
     }
 
-    public void SendReliably(byte[] message) => ToServer(message.Length, () => Server.ClientMessage(this, message));
-
-    /// <summary>The client has had enough.</summary>
-    public void Close()
+    public override bool TryTake(out ReadOnlySpan<byte> message)
     {
-        _isOver = true;
-        ToServer(bytes: 0, () => Server.ClientDown(this));
+        message = _inbox.TryDequeue(out _taken) ? _taken.Message : default;
+        return !message.IsEmpty;
     }
 
-    /// <summary>A tick's message leaves the server.</summary>
+    public override bool HasRoom() => base.HasRoom() || mesh.Script is not null;
+
+    public override void Send(ReadOnlySpan<byte> message, Delivery delivery)
+    {
+        var bytes = message.ToArray();
+        var number = delivery == Delivery.Unreliable ? ++_packetsSent : 0;
+        if (number > 0)
+            Receipts.Sent(number, bytes.Length + SealedConnection.Overhead + CongestionControl.HeaderBytes, Micros(PolledAt));
+        for (var left = player.CopiesOf((MessageKind)bytes[0]); left > 0; left--)
+        {
+            if (number == 0)
+                ToServer(bytes.Length, Receive);
+            else if (player.Link.ArrivalAt(Server, bytes.Length) is { } arrival)
+                _time.At(arrival, () => Process.Do(Receive));
+        }
+
+        void Receive()
+        {
+            _packetsArrived = number == 0 ? _packetsArrived : _packetsArrived.With(number);
+            _snapshots.ReceivedFromClient(bytes, _time.Now);
+            Process.ClientMessage(this, bytes);
+        }
+    }
+
+    /// <summary>The server learns of the end in any case, if only by its time-out.</summary>
+    public override void Dispose()
+    {
+        IsOver = true;
+        ToServer(bytes: 0, () => Process.ClientDown(this));
+    }
+
+    /// <summary>The client's transport reports that the connection has failed.</summary>
+    public void Break() => _ended = DenyReason.None;
+
+    /// <summary>A tick's message leaves the server, with a receipt for the client's packets.</summary>
     public void ToClient(byte[] message, Delivery delivery)
     {
-        var leftAt = _time.Now;
+        var (leftAt, receipt) = (_time.Now, _packetsArrived);
         _snapshots.SentToClient(message, delivery, leftAt);
-        if (delivery != Delivery.Unreliable)
-            ToClient((int)delivery, message.Length, () => player.Receive(this, leftAt, message));
-        else if (ArrivalAtClient(message.Length) is { } arrival)
-            _time.At(arrival, () => player.Receive(this, leftAt, message));
+        ToClient(delivery, message.Length, () =>
+        {
+            Receipts.Received(receipt, Micros(PolledAt));
+            _inbox.Enqueue((leftAt, message));
+        });
     }
 
-    public void Offer(OfferStandby offer) => ToClient((int)Delivery.Reliable, StandbyOffer.SizeMax / 2, () => player.Offered(this, offer));
+    public void Offer(OfferStandby offer) => ToClient(player.Gateway.Write(offer), Delivery.Reliable);
 
-    /// <summary>The server ends it.</summary>
-    public void End(DenyReason reason) => ToClient((int)Delivery.Reliable, bytes: 0, () => player.Ended(this, reason));
+    /// <summary>The server ends the connection.</summary>
+    public void End(DenyReason reason) => ToClient(Delivery.Reliable, bytes: 0, () => player.OnDenied(this, (_ended = reason).Value));
 
-    /// <summary>Both ends say that they are there, also when there is nothing else to say. A server forgets who is silent.</summary>
-    public void Tend()
+    /// <summary>Both ends send keep-alives. The server drops a silent client, and measures the path to the others.</summary>
+    protected override void SendDue(TimeSpan now)
     {
-        if (!mesh.Network.IsCut(player.Name, Server.Name))
-            _heardAt = _time.Now;
-        if (_isOpen && _time.Now - _heardAt > SilenceMax)
-        {
-            (_isOpen, _timedOutAt) = (false, _time.Now);
-            Server.Do(() => Server.ClientDown(this));
-        }
-
-        if (_isOpen && mesh.Script is null && Server.IsRunning && _time.Now - _measuredAt >= MeasureEvery)
-        {
-            _measuredAt = _time.Now;
-            _snapshots.Pass(_time.Now);
-            Server.ClientPathChanged(this, ClientPath.Of(_snapshots.Control, bulkBytesWaiting: 0, silenceMicros: _time.Now - _heardAt));
-        }
-    }
-
-    private long? ArrivalAtClient(int bytes) => mesh.Network.IsCut(Server.Name, player.Name) ? null : player.Link.ArrivalAtPlayer(bytes);
-
-    private long? ArrivalAtServer(int bytes) => mesh.Network.IsCut(player.Name, Server.Name) ? null : player.Link.ArrivalAtServer(bytes);
-
-    private void ToClient(int channel, int bytes, Action arrive)
-    {
-        if (HasTimedOut)
+        if (!_isOpen || IsOver || _time.Now - _measuredAt < MeasureEvery)
             return;
 
-        if (ArrivalAtClient(bytes) is { } arrival)
-            _time.At(_arrivals[channel] = Math.Max(_arrivals[channel] + 1, arrival), arrive);
-        else if (Server.IsAlive && !_isOver)
-            _time.After(RepeatEvery, () => ToClient(channel, bytes, arrive));
+        _measuredAt = _time.Now;
+        _heardAt = mesh.Network.IsCut(player.Name, Server) ? _heardAt : _time.Now;
+        if (_time.Now - _heardAt > SilenceMax)
+        {
+            IsOver = true;
+            Process.Do(() => Process.ClientDown(this));
+        }
+        else if (Process.IsRunning)
+        {
+            if (_isConnected && !mesh.Network.IsCut(Server, player.Name))
+                NoteSignOfLife();
+            _snapshots.Pass(_time.Now);
+            if (mesh.Script is null)
+                Process.ClientPathChanged(this, ClientPath.Of(_snapshots.Control, bulkBytesWaiting: 0, _time.Now - _heardAt));
+        }
     }
 
-    private void ToServer(int bytes, Action arrive)
+    private void ToClient(Delivery delivery, int bytes, Action arrive)
     {
-        if (ArrivalAtServer(bytes) is { } arrival)
-            _time.At(_arrivalAtServer = Math.Max(_arrivalAtServer + 1, arrival), () => Server.Do(arrive));
-        else if (Server.IsAlive)
-            _time.After(RepeatEvery, () => ToServer(bytes, arrive));
+        if (delivery != Delivery.Unreliable)
+            SendInOrder(_toClient[(int)delivery], () => IsOver ? _time.Now : player.Link.ArrivalFrom(Server, bytes), Arrive);
+        else if (!IsOver && player.Link.ArrivalFrom(Server, bytes) is { } arrival)
+            _time.At(arrival, Arrive);
+
+        void Arrive()
+        {
+            if (IsOver || _ended is not null)
+                return;
+
+            _isConnected = true;
+            NoteSignOfLife();
+            traffic.Received(bytes + SealedConnection.Overhead);
+            arrive();
+        }
+    }
+
+    private void ToServer(int bytes, Action arrive) =>
+        SendInOrder(_toServer, () => player.Link.ArrivalAt(Server, bytes), () => Process.Do(arrive));
+
+    // A lost message is repeated, and holds up the later ones of its stream.
+    private void SendInOrder(Queue<StrongBox<Action>> stream, Func<long?> send, Action deliver)
+    {
+        var slot = new StrongBox<Action>();
+        stream.Enqueue(slot);
+        Try();
+
+        void Try()
+        {
+            if (send() is { } arrival)
+                _time.At(arrival, Arrive);
+            else if (Process.IsAlive)
+                _time.After(RepeatEvery, Try);
+        }
+
+        void Arrive()
+        {
+            slot.Value = deliver;
+            while (stream.TryPeek(out var next) && next.Value is not null)
+                stream.Dequeue().Value!();
+        }
     }
 }

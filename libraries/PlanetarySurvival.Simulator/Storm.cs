@@ -1,4 +1,5 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
@@ -222,7 +223,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
     public void Ban()
     {
         var player = AnyPlayer();
-        player.BannedUntil = _time.Now + Lasting(Second, 6 * Second);
+        player.Gateway.BannedUntil = _time.Now + Lasting(Second, 6 * Second);
         Kick(player);
     }
 
