@@ -2,6 +2,7 @@ using System.CommandLine;
 using Npgsql;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Ops.Structures;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Storage;

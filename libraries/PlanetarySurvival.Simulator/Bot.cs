@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;
@@ -54,7 +53,7 @@ public sealed class Bot
         where TComponent : unmanaged
     {
         var layout = Game.LayoutOf<TComponent>(Layout.Roles.Component);
-        return layout.Decode<TComponent>(ComponentBlock.Find(_player.Client.Feed.Components.Of(entity), layout.Number));
+        return layout.Decode<TComponent>(ComponentBlock.Find(_player.Client.Components.Of(entity), layout.Number));
     }
 
     /// <summary>Returns the nearest entity, structure or item drop in view with this name of its type or item; null if there is none.</summary>

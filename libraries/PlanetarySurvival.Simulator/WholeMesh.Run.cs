@@ -234,7 +234,7 @@ internal sealed partial class WholeMesh
         from player in Players
         from side in Enumerable.Range(0, player.Server is null ? 0 : 27)
         let chunk = ChunkId.At(player.Place).Neighbour(side % 3 - 1, side / 3 % 3 - 1, side / 9 - 1)
-        where !player.Server!.World.Ground.Encode(chunk).SequenceEqual(new TerrainLedger(player.Client.Field!).Encode(chunk))
+        where !player.Server!.Simulation.Terrain.Encode(chunk).SequenceEqual(new TerrainLedger(player.Client.Field!).Encode(chunk))
         select $"{player.Name} in {chunk}";
 
     public IEnumerable<string> Troubles()

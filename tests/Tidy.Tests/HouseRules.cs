@@ -50,6 +50,9 @@ public class HouseRules
     public void Folders_form_no_cycle() => AssertKept(LayerRules.FolderCycles);
 
     [Fact]
+    public void The_folders_of_Simulation_keep_the_order_of_its_README() => AssertKept(LayerRules.SimulationFolderOrder);
+
+    [Fact]
     public void The_SQL_of_a_shared_table_is_in_Storage() => AssertKept(LayerRules.SharedTables);
 
     [Fact]

@@ -172,6 +172,15 @@ public class RulesTests
         "Gateway/A/First.cs:1: The namespace must be PlanetarySurvival.Gateway.A.",
         ("Gateway/A/First.cs", "namespace PlanetarySurvival.Gateway;"));
 
+    [Theory]
+    [InlineData("| `Mesh` |\n| `Chat` |", "Mesh uses Chat, which the README lists later.")]
+    [InlineData("| `Chat` |", "The README does not list Mesh.")]
+    public void A_folder_of_Simulation_out_of_order_is_found(string table, string problem) => AssertFound(
+        LayerRules.SimulationFolderOrder,
+        $"libraries/PlanetarySurvival.Simulation/Mesh/A.cs:1: {problem}",
+        ("libraries/PlanetarySurvival.Simulation/README.md", table),
+        ("libraries/PlanetarySurvival.Simulation/Mesh/A.cs", "using PlanetarySurvival.Simulation.Chat;"));
+
     [Fact]
     public void SQL_of_a_shared_table_outside_Storage_is_found() => AssertFound(
         LayerRules.SharedTables,

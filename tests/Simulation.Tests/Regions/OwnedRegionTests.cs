@@ -164,7 +164,7 @@ public class OwnedRegionTests
         void Commit(ulong number) => region.Durability.Committed(new SaveRegion(Id, region.Epoch, number, []));
     }
 
-    private static OwnedRegion Region() => Of(new RegionView(
+    internal static OwnedRegion Region() => Of(new RegionView(
         Id, 1, "game-server-0", Guid.NewGuid(), "game-server-1", Backup, IsReplicaSynced: true, Open: true, Moving: false));
 
     /// <summary>A loaded region on a server that has nothing else.</summary>

@@ -41,6 +41,22 @@ public static partial class LayerRules
         }
     }
 
+    /// <summary>The table in Simulation's README lists each folder, after those that it uses.</summary>
+    public static IEnumerable<Problem> SimulationFolderOrder(SourceTree tree)
+    {
+        const string project = "PlanetarySurvival.Simulation";
+        var readme = tree.Files.Single(file => file.Parts is [project, "README.md"]);
+        var order = FolderRow().Matches(readme.Text).Select(row => row.Groups[1].Value).ToList();
+        foreach (var file in tree.CSharp.Where(file => file.Parts is [project, _, _, ..]))
+        {
+            var position = order.IndexOf(file.Parts[1]);
+            if (position < 0)
+                yield return new(file.Path, 1, $"The README does not list {file.Parts[1]}.");
+            else if (order[(position + 1)..].Find(later => file.Text.Contains($"using {project}.{later};")) is { } used)
+                yield return new(file.Path, 1, $"{file.Parts[1]} uses {used}, which the README lists later.");
+        }
+    }
+
     public static IEnumerable<Problem> SharedTables(SourceTree tree) =>
         from file in tree.CSharp
         where !file.Path.StartsWith("tests/", StringComparison.Ordinal)
@@ -113,4 +129,7 @@ public static partial class LayerRules
 
     [GeneratedRegex(@"[dD]atabase\.(Command|CreateCommand|CreateBatch|OpenConnectionAsync)\(")]
     private static partial Regex ImplicitStatement();
+
+    [GeneratedRegex(@"^\| `(\w+)` \|", RegexOptions.Multiline)]
+    private static partial Regex FolderRow();
 }
