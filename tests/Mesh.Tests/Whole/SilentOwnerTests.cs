@@ -19,13 +19,15 @@ public sealed class SilentOwnerTests
         RegionRecord? before = null;
         RegionRecord? after = null;
 
-        Assert.Null(mesh.Run(5 * Second, _ =>
+        Assert.Null(mesh.Run(6 * Second, _ =>
         {
             before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Moving: false });
             mesh.Order(new MeshCommand.PauseBalancing(true));
-            mesh.Servers[before.Owner.Server].Stop(5 * Second / 2);
             FailDatabaseInTime();
-            mesh.Time.After(4 * Second, () =>
+
+            // The leader trusts the database for a second after its last write.
+            mesh.Time.After(Second, () => mesh.Servers[before.Owner.Server].Stop(5 * Second / 2));
+            mesh.Time.After(5 * Second, () =>
             {
                 after = mesh.Map.Regions[before.Id];
                 mesh.Database.Answers = true;
