@@ -209,13 +209,16 @@ internal class SimulatedPlayer : IClientObserver
         _mesh.Time.After(Script.TickLength, StepInTime);
     }
 
-    // Every third player, and each one in a directed test, speaks plain protocol 5.
+    // Every third player speaks plain protocol 5. So do those of a directed test, which also retry sooner, because it times the servers.
     private GameClient NewClient()
     {
+        var (usual, soon) = (new GameClientOptions(), TimeSpan.FromMicroseconds(ConnectAgainAfter));
         var options = new GameClientOptions
         {
             Game = Bot is null ? null : _mesh.Game!.Game,
             Extensions = _mesh.Script is null && Id.Value % 3 != 0 ? ExtensionList.Known : ProtocolExtensions.None,
+            BackOffMax = _mesh.Script is null ? usual.BackOffMax : soon,
+            WelcomeMax = _mesh.Script is null ? usual.WelcomeMax : soon,
             SeesOthers = Role != Role.Settler,
             Random = new Random(_mesh.Time.Pick(int.MaxValue)),
             OpenConnection = (place, reason, now, ticket, traffic) => new PlayerPath(_mesh, this, place, reason, now, traffic).Open(ticket),

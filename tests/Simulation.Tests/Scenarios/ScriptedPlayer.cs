@@ -80,6 +80,9 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
 
     public override void Step()
     {
+        // A player that is done does not reconnect.
+        if (IsDone)
+            Gateway.UnreachableUntil = _scenario.Mesh.Time.Now + 1;
         for (var i = 0; i < InputsPerStep; i++)
             base.Step();
     }
