@@ -4,6 +4,7 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Structures;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Bodies;

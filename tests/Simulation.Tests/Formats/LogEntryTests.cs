@@ -38,7 +38,6 @@ public sealed class LogEntryTests
         var records = output.Entries.Select(entry => output.Bytes(entry).ToArray()).ToArray();
         var entries = Array.ConvertAll(records, record => record[JournalRecord.HeaderSize..]);
         Assert.Equal(Enum.GetValues<LogEntryKind>(), entries.Select(entry => (LogEntryKind)entry[0]).Order());
-        File.WriteAllLines("/tmp/s/entries.txt", entries.Select(Convert.ToHexStringLower));
         Assert.Equal(text.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries), entries.Select(Convert.ToHexStringLower));
         Assert.Equal(_region.Log.Number, JournalReplay.Run(_region.Id, _region.Epoch, records, _region.Context.Planet)?.Number);
     }
