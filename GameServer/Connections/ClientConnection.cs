@@ -1,6 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

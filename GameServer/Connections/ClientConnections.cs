@@ -8,7 +8,6 @@ using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.GameServer.Connections;

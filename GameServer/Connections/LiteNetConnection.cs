@@ -3,7 +3,6 @@ using LiteNetLib;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.GameServer.Connections;

@@ -7,9 +7,7 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 

@@ -1,10 +1,6 @@
 using Google.Protobuf;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Transfers;
 using Wire = PlanetarySurvival.Contracts.Mesh;

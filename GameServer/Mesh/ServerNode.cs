@@ -1,7 +1,6 @@
 using Google.Protobuf;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Transfers;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;

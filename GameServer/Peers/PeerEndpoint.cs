@@ -11,9 +11,6 @@ using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 

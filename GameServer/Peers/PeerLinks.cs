@@ -8,7 +8,6 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 

@@ -2,10 +2,8 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 

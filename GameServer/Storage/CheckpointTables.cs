@@ -2,10 +2,7 @@ using Npgsql;
 using NpgsqlTypes;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;

@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Gameplay;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Storage;

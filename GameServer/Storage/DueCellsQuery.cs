@@ -1,6 +1,5 @@
 using Npgsql;
 using PlanetarySurvival.Simulation.Ownership;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;

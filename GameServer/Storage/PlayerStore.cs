@@ -4,7 +4,6 @@ using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Gameplay;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;

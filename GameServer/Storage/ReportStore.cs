@@ -6,7 +6,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Chat;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Status;
 
 namespace PlanetarySurvival.GameServer.Telemetry;

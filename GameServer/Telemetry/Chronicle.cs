@@ -1,7 +1,6 @@
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Replication;

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Ownership;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

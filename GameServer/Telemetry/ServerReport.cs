@@ -1,9 +1,7 @@
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Telemetry;

@@ -8,7 +8,6 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;

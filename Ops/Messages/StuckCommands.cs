@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 

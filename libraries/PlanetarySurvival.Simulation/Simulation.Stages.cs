@@ -1,14 +1,10 @@
-using PlanetarySurvival.Contracts.Cache;
-using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Gameplay;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Ownership;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
@@ -20,7 +16,6 @@ using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World;
-using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -6,7 +6,6 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Voxels;
 

@@ -1,14 +1,10 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Ownership;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Simulator;

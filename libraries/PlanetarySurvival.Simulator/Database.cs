@@ -7,7 +7,6 @@ using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Gameplay;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;

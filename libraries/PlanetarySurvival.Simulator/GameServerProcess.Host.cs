@@ -159,7 +159,6 @@ internal sealed partial class GameServerProcess : IServerHost, IStorage
     {
         var output = _simulation.Output;
         _usage?.Count(output);
-        _mesh.OutputHash.Add(output);
         _entriesLeft = DiesInTick ? Time.Pick(output.Entries.Count + 1) : int.MaxValue;
         if (DiesInTick)
             output.Requests.RemoveAll(_ => Time.Chance(0.5));

@@ -1,8 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -5,7 +5,6 @@ using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Transfers;

@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Gameplay;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;

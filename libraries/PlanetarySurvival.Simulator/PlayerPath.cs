@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;

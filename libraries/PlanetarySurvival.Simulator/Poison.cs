@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.Simulation.Core;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -2,7 +2,6 @@ using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -1,6 +1,4 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulator;
 

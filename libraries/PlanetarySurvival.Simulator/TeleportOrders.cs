@@ -1,8 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Directing;
-using PlanetarySurvival.Simulation.Gameplay;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulator;

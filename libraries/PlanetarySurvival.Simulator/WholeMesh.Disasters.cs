@@ -1,6 +1,5 @@
 using System.Globalization;
 using PlanetarySurvival.Simulation.Ownership;
-using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -5,8 +5,6 @@ namespace PlanetarySurvival.Simulator;
 /// <summary>A standby cluster takes the world over, and the mesh that it has replaced comes back (rule L9).</summary>
 internal sealed partial class WholeMesh
 {
-    public OutputHash OutputHash { get; } = new();
-
     /// <summary>Two looks of the coordinators at the database, and the servers' exit and restart.</summary>
     private const long StandingDown = 14 * Timeline.Second;
 

@@ -1,17 +1,3 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Ownership;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Snapshots;
-using PlanetarySurvival.Simulation.Status;
-using PlanetarySurvival.Simulation.Streaming;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.Simulation.Visibility;
-
 namespace PlanetarySurvival.Simulation.Chat;
 
 /// <summary>Store a player's report with the lines that it has heard, unless it is stored already; answered with an outcome.</summary>

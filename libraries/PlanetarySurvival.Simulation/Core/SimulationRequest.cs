@@ -1,6 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Voxels;
-
 namespace PlanetarySurvival.Simulation.Core;
 
 /// <summary>Something rare that the simulation wants done outside of the tick.</summary>

@@ -1,10 +1,6 @@
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
-using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Structures;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Core;
 

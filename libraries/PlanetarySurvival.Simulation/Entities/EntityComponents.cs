@@ -1,10 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Entities;
 

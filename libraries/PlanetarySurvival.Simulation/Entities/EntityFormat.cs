@@ -1,9 +1,6 @@
 using System.Numerics;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;

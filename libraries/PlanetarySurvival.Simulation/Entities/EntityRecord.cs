@@ -1,10 +1,7 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Movement;

@@ -1,8 +1,3 @@
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-
 namespace PlanetarySurvival.Simulation.Entities;
 
 /// <summary>What an <see cref="EntityRecord"/> is. It is not stored: <see cref="EntityFormat"/> derives it when it reads one.</summary>

@@ -1,8 +1,4 @@
 using System.Numerics;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Movement;

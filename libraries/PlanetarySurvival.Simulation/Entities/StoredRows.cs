@@ -1,7 +1,5 @@
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Entities;
 

@@ -1,7 +1,3 @@
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 

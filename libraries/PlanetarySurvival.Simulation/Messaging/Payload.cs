@@ -1,8 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Messaging;
 

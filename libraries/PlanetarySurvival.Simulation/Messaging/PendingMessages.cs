@@ -1,7 +1,4 @@
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Messaging;
 

@@ -1,7 +1,3 @@
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>

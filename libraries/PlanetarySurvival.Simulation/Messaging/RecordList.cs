@@ -1,7 +1,4 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Messaging;

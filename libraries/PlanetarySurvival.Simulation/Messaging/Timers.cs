@@ -1,8 +1,5 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Messaging;

@@ -1,7 +1,5 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 

@@ -1,5 +1,3 @@
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 

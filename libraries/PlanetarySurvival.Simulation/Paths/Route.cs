@@ -1,6 +1,4 @@
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 

@@ -1,5 +1,3 @@
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Paths;

@@ -1,5 +1,3 @@
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Paths;

@@ -1,9 +1,3 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-
 namespace PlanetarySurvival.Simulation.Players;
 
 /// <summary>Mail and handlers may give a player more than the carry limit, but not so much that a count overflows or the bag outgrows a log frame.</summary>

@@ -1,14 +1,3 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Snapshots;
-using PlanetarySurvival.Simulation.Streaming;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.Simulation.Visibility;
-
 namespace PlanetarySurvival.Simulation.Replication;
 
 /// <summary>The replica has the log up to a number, or has missed entries and needs a new copy.</summary>

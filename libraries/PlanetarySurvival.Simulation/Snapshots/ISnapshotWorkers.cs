@@ -1,13 +1,3 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Streaming;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.Simulation.Visibility;
-
 namespace PlanetarySurvival.Simulation.Snapshots;
 
 /// <summary>Threads that help the tick to build snapshots. The bytes are the same for any number of them.</summary>

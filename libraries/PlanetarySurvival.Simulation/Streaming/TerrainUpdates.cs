@@ -1,13 +1,8 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Edits;
 
 namespace PlanetarySurvival.Simulation.Streaming;

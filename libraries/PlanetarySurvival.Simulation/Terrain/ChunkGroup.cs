@@ -1,5 +1,4 @@
 using System.Numerics;
-using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulation.Terrain;
 

@@ -1,6 +1,5 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulation.Terrain;
 

@@ -1,6 +1,4 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Terrain;
 

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Terrain;

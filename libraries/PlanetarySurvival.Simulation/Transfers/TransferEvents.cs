@@ -1,12 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Voxels;
-
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>A transfer out of a region of this server was confirmed or refused: for the log, the metrics and the traces.</summary>

@@ -1,10 +1,3 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>One transfer: the region that gives, its epoch, and a count within it (rule T1). Ordered by epoch and count within a region.</summary>

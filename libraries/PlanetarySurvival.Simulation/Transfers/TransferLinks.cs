@@ -1,9 +1,5 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 

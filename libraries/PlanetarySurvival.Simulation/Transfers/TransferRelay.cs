@@ -1,10 +1,3 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>A transfer query or answer that travels with the heartbeats.</summary>

@@ -1,12 +1,7 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;

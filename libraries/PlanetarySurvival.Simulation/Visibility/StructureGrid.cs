@@ -1,11 +1,3 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
-
 namespace PlanetarySurvival.Simulation.Visibility;
 
 /// <summary>Structures by the cube of about 32 m that they are in.</summary>

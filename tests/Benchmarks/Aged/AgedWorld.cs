@@ -5,7 +5,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World;

@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Benchmarks.Creatures;

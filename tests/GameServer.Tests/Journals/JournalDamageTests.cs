@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Journals;

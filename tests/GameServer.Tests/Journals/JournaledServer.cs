@@ -14,7 +14,6 @@ using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.GameServer.Tests.Journals;

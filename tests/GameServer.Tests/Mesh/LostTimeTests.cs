@@ -1,6 +1,5 @@
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.GameServer.Tests.Mesh;
 

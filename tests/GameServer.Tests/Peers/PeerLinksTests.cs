@@ -9,8 +9,6 @@ using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;

@@ -7,7 +7,6 @@ using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;

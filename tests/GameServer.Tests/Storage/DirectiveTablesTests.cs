@@ -6,7 +6,6 @@ using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Storage;

@@ -12,7 +12,6 @@ using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;

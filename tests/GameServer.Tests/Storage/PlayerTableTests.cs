@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;

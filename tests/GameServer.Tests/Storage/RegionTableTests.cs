@@ -1,10 +1,8 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 

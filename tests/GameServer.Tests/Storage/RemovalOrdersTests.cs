@@ -2,7 +2,6 @@ using Microsoft.Extensions.Logging.Abstractions;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Storage;

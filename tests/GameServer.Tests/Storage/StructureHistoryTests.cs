@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.Simulation.Building;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 

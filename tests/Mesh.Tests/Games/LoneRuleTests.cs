@@ -3,8 +3,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples.Cookbook;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using static PlanetarySurvival.Mesh_Tests.Games.CookbookScenes;
 
 namespace PlanetarySurvival.Mesh_Tests.Games;

@@ -6,7 +6,6 @@ using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
-using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;

@@ -4,7 +4,6 @@ using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Testing;
 

@@ -1,7 +1,6 @@
 using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

@@ -3,8 +3,6 @@ using System.Diagnostics;
 using System.Globalization;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;

@@ -6,7 +6,6 @@ using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Storage;
 

@@ -3,7 +3,6 @@ using PlanetarySurvival.Ops.Inspecting;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Structures;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Bodies;

@@ -1,8 +1,6 @@
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Bodies;
 

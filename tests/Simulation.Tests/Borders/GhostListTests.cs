@@ -1,7 +1,6 @@
 using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Visibility;
 
 namespace PlanetarySurvival.Simulation.Tests.Borders;

@@ -6,7 +6,6 @@ using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Links;
 using PlanetarySurvival.Simulation.Tests.Rules;

@@ -6,7 +6,6 @@ using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Tests.Links;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.Simulation.Tests.Snapshots;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 

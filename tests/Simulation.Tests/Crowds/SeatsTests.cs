@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Streaming;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Snapshots;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
@@ -9,7 +8,6 @@ using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Regions;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Voxels;
 

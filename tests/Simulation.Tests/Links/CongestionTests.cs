@@ -2,7 +2,6 @@ using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Tests.Rules;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 using static PlanetarySurvival.Simulation.Tests.Links.LinkTrials;
 

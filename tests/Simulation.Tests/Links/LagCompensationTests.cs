@@ -6,7 +6,6 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Tests.Rules;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Bodies;
 using static PlanetarySurvival.Simulation.Tests.Links.LinkTrials;
 using static PlanetarySurvival.Simulation.Tests.Links.ShootingRange;

@@ -5,7 +5,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;

@@ -5,7 +5,6 @@ using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;

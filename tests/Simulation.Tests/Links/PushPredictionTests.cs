@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples.Cookbook;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;

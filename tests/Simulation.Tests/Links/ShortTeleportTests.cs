@@ -4,7 +4,6 @@ using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Tests.Rules;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;
 

@@ -2,7 +2,6 @@ using System.ComponentModel.DataAnnotations;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Tests.Players;

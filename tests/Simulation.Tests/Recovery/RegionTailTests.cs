@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Tests.Recovery;
 

@@ -4,8 +4,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Edits;
 

@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Gameplay;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Bodies;

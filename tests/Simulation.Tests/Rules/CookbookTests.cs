@@ -8,7 +8,6 @@ using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;

@@ -4,7 +4,6 @@ using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;

@@ -20,7 +20,6 @@ using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 

@@ -4,7 +4,6 @@ using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;

@@ -3,8 +3,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;

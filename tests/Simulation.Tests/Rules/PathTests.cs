@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 

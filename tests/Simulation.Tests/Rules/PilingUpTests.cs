@@ -6,7 +6,6 @@ using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Bodies;
 

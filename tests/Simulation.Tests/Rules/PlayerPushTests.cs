@@ -4,7 +4,6 @@ using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;

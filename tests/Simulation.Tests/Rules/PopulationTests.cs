@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Space;

@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;

@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Bodies;
 

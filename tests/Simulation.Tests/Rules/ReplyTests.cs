@@ -1,7 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;

@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples.Cookbook;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 

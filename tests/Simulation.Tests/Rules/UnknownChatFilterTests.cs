@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 

@@ -5,7 +5,6 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;

@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 

@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.Simulation.Players;
 using Isolation = PlanetarySurvival.MeshCoordinator.Mesh.Isolation;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;

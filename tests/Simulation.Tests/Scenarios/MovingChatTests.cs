@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Directing;
-using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 

@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;

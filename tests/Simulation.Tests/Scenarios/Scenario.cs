@@ -3,9 +3,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.Simulation.Core;
-using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;

@@ -3,8 +3,6 @@ using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Simulation.Gameplay;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Voxels;
 

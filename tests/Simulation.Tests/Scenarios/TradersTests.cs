@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Directing;
-using PlanetarySurvival.Simulation.Gameplay;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Content;

@@ -4,8 +4,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;

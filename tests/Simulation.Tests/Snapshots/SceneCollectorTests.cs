@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.Simulation.Tests.Scenarios;

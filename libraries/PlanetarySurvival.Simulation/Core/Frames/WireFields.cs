@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Voxels;
-
 namespace PlanetarySurvival.Simulation.Core;
 
 /// <summary>Reads and writes the fields of frames and log entries. Writes can be chained. An invalid id fails the reader.</summary>

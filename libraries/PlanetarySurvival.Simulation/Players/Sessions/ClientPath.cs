@@ -1,10 +1,5 @@
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Players;
 

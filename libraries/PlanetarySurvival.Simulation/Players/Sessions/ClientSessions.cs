@@ -1,10 +1,6 @@
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Players;
 

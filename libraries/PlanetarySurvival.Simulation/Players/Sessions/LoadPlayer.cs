@@ -1,10 +1,4 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Players;
 

@@ -1,11 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Voxels;
-
 namespace PlanetarySurvival.Simulation.Players;
 
 /// <summary>Close a client's connection, with the reason as its last byte.</summary>

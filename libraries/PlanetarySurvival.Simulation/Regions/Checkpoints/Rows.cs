@@ -1,7 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Voxels;
-
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>A player's row as it is written.</summary>

@@ -1,6 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Voxels;
-
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>

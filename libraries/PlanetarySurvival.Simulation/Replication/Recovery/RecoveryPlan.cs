@@ -1,13 +1,4 @@
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Snapshots;
-using PlanetarySurvival.Simulation.Streaming;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Replication;

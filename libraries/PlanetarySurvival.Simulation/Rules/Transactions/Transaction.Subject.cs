@@ -1,21 +1,6 @@
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Building;
-using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Ownership;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Replication;
-using PlanetarySurvival.Simulation.Snapshots;
-using PlanetarySurvival.Simulation.Status;
-using PlanetarySurvival.Simulation.Streaming;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.Simulation.Visibility;
-using PlanetarySurvival.World.Bodies;
-using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;
 

@@ -1,11 +1,5 @@
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 

@@ -1,13 +1,6 @@
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Visibility;
