@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Npgsql;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
@@ -107,14 +106,8 @@ internal static class StuckCommands
             ? all.FindAll(work => NameOf(work.Message, world).Equals(name, StringComparison.OrdinalIgnoreCase))
             : all;
 
-    private static byte[] Cancelled(in Message message, long now)
-    {
-        var entity = new Parcel(new PendingMessage(message.CancelledAt(now)), ParcelCause.Pause, now).ToEntity();
-        var state = new byte[entity.SizeBound()];
-        var writer = new WireWriter(state);
-        entity.Write(ref writer);
-        return state[..writer.Length];
-    }
+    private static byte[] Cancelled(in Message message, long now) =>
+        new Parcel(new PendingMessage(message.CancelledAt(now)), ParcelCause.Pause, now).ToEntity().ToBytes();
 
     private static string NameOf(in Message message, WorldLookup world) =>
         message is { IsOfGame: true, Number: > 0 } ? world.MessageName(message.Number) : $"mesh.{message.Purpose}";

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Directing;

@@ -39,11 +39,7 @@ public sealed partial class Simulation
     public string? RunningHandler => _game.Transaction?.Running;
 
     /// <summary>Threads that help to build the snapshots of a crowd; null for none.</summary>
-    public ISnapshotWorkers? SnapshotWorkers
-    {
-        get => _snapshots.Workers;
-        set => _snapshots.Workers = value;
-    }
+    public ISnapshotWorkers? SnapshotWorkers { get => _snapshots.Workers; set => _snapshots.Workers = value; }
 
     /// <summary>The players in this server's regions. For the thread that steps.</summary>
     public int PlayerCount => Players.Count;
@@ -262,14 +258,6 @@ public sealed partial class Simulation
 
     /// <summary>Lets the simulator count what the game's handlers do; null until the world runs a game.</summary>
     internal Transaction? Transaction => _game.Transaction;
-
-    /// <summary>Players that this server may move at this moment, and in which region; for checks from outside.</summary>
-    internal IEnumerable<(PlayerId Player, RegionId Region)> Authorities() =>
-        from region in Regions
-        where region.IsAuthoritative
-        from player in region.Players
-        where !player.IsFrozen
-        select (player.Id, region.Id);
 
     /// <summary>The stage, handler and entity at which the tick stands still, for another thread.</summary>
     internal string Describe(TickPlace place) =>

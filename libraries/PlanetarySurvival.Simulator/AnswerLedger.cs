@@ -1,5 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
-
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>

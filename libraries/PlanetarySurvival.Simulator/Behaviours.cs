@@ -1,6 +1,4 @@
 using PlanetarySurvival.Client.Snapshots;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;

@@ -1,8 +1,4 @@
 using PlanetarySurvival.Client.Snapshots;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;

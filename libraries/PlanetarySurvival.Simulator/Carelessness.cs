@@ -1,6 +1,3 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Transfers;

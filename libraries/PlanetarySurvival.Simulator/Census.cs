@@ -1,7 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;

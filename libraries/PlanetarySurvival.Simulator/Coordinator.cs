@@ -193,7 +193,7 @@ internal sealed class Coordinator : Process
 
     private MeshCommand.TakeOver AtNextEpoch(MeshCommand.TakeOver command) => command with { Epoch = Known.Regions[command.Region].Epoch + 1, Stranger = null };
 
-    private static MeshCommand Unprepared(ReplicaChange change) => change is { Next: null, Reason: PlanReason.Quiet }
+    private static MeshCommand Unprepared(MeshCoordinator.Planning.ReplicaChange change) => change is { Next: null, Reason: PlanReason.Quiet }
         ? new MeshCommand.Retire(change.Region, change.Epoch)
         : new MeshCommand.SetBackup(change.Region, change.Epoch, change.Next?.Incarnation);
 

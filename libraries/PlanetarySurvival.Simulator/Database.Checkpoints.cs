@@ -1,5 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Ownership;

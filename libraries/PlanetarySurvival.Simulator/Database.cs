@@ -1,10 +1,9 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
+using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Gameplay;
 using PlanetarySurvival.Simulation.Ownership;
@@ -62,6 +61,9 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     public List<Mail> Mail { get; } = [];
 
+    /// <summary>Every request to store a report. The real database's limit and its check for repetitions are not simulated.</summary>
+    public List<StoreReport> Reports { get; } = [];
+
     public ParcelRows Parcels { get; } = new();
 
     /// <summary>The components that <c>world_content</c> has as given up.</summary>
@@ -79,6 +81,12 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     /// <summary>An edit that was saved long ago.</summary>
     public void Add(ChunkEdits chunk) => _chunks[chunk.Chunk] = chunk;
+
+    public StoreReport Store(StoreReport report)
+    {
+        Reports.Add(report);
+        return report;
+    }
 
     /// <summary>Writes or deletes the row of an item drop or structure.</summary>
     public void SetEntity(RegionId cell, ulong lump, byte[]? state)

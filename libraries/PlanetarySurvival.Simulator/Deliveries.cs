@@ -1,8 +1,6 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulator;
 

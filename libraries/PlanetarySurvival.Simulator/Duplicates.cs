@@ -1,5 +1,4 @@
 using PlanetarySurvival.Simulation.Entities;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulator;
 

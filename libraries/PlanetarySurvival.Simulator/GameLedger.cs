@@ -1,10 +1,7 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Rules;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Edits;
 
 namespace PlanetarySurvival.Simulator;

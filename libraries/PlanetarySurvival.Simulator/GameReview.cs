@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
 
 namespace PlanetarySurvival.Simulator;

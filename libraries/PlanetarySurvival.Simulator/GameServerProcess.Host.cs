@@ -1,9 +1,6 @@
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.Simulation.Chat;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Ownership;
@@ -120,7 +117,7 @@ internal sealed partial class GameServerProcess : IServerHost, IStorage
                 _mesh.DependencyDropped(this, dropped);
                 break;
             case TransferTaken taken:
-                _mesh.Observer.Taken(this, taken);
+                Time.Tell($"{Name} answers {taken.SourceServer} about {taken.Id} of player {taken.Player}: {(taken.Arrived ? "arrived" : "refused")}");
                 break;
             case TransferEnded ended:
                 _mesh.Observer.Ended(this, ended);

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 
@@ -49,7 +48,7 @@ internal sealed partial class GameServerProcess
 
     public void Flush()
     {
-        if (_isFlushing || !_disk.HasUnflushed || _mesh.Script is { DisksAnswer: false })
+        if (_isFlushing || _disk.Unflushed == 0 || _mesh.Script is { DisksAnswer: false })
             return;
 
         var count = _disk.Unflushed;

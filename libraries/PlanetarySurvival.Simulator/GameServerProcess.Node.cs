@@ -1,5 +1,4 @@
 using Google.Protobuf;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.Simulation.Regions;

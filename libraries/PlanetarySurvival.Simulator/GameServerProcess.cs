@@ -1,14 +1,11 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging.Abstractions;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Status;
 using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;

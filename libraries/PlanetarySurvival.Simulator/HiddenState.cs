@@ -5,7 +5,6 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Gameplay;
 

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;

@@ -2,7 +2,6 @@ using Microsoft.Extensions.Logging.Abstractions;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.Simulation.Core;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Simulator;

@@ -32,14 +32,16 @@ internal sealed class Network(Timeline time, Script? script)
         time.After(microseconds, () => Heal(from, to));
     }
 
-    /// <summary>Nothing gets from one to the other until <see cref="Heal"/>.</summary>
-    public void Cut(string from, string to) => _cuts[(from, to)] = _cuts.GetValueOrDefault((from, to)) + 1;
-
-    public void Heal(string from, string to)
+    public void CutBoth(string one, string other, long microseconds)
     {
-        if (--_cuts[(from, to)] == 0)
-            _cuts.Remove((from, to));
+        Cut(one, other, microseconds);
+        Cut(other, one, microseconds);
     }
+
+    /// <summary>Nothing gets from one to the other until <see cref="Heal"/>.</summary>
+    public void Cut(string from, string to) => _cuts.Tally((from, to), 1);
+
+    public void Heal(string from, string to) => _cuts.Tally((from, to), -1);
 
     public bool IsSpike(double probability) => HasSpikes && time.Chance(probability);
 }

@@ -1,10 +1,5 @@
 using PlanetarySurvival.Client;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Transfers;
@@ -81,13 +76,13 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
     public void Shown(SimulatedPlayer player, GameServerProcess server, long leftAt, in Snapshot snapshot)
     {
         Acts(server, snapshot.Region, snapshot.RegionEpoch, leftAt);
-        Lives(player.Id).Show(this, player, server, leftAt, snapshot);
+        _lives.GetOrAdd(player.Id).Show(this, player, server, leftAt, snapshot);
     }
 
     /// <summary>A player believes what it was told.</summary>
     public void Followed(SimulatedPlayer player, GameServerProcess server, in Snapshot snapshot)
     {
-        var life = Lives(player.Id);
+        var life = _lives.GetOrAdd(player.Id);
         life.Number(snapshot);
         if (snapshot.PlayerEpoch < life.FirstEpoch)
             return;
@@ -101,9 +96,6 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
     }
 
     public void Answered(ActionResult result) => Actions.UnionWith(result.Outcome == ActionOutcome.Done ? [result.Kind] : []);
-
-    public void Taken(GameServerProcess server, TransferTaken taken) =>
-        time.Tell($"{server.Name} answers {taken.SourceServer} about {taken.Id} of player {taken.Player}: {(taken.Arrived ? "arrived" : "refused")}");
 
     public void Ended(GameServerProcess server, TransferEnded ended)
     {
@@ -144,19 +136,10 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
             count?.Invoke(commit.Entity.HasBody ? "commits of game entities between servers" : "commits of messages between servers");
     }
 
-    private Life Lives(PlayerId player)
-    {
-        if (!_lives.TryGetValue(player, out var life))
-            _lives.Add(player, life = new Life());
-        return life;
-    }
-
     /// <summary>I1: once somebody acted at a higher epoch, nobody acts at a lower one, and an epoch has one owner.</summary>
     private void Acts(GameServerProcess server, RegionId region, ulong epoch, long leftAt)
     {
-        if (!_reigns.TryGetValue(region, out var reigns))
-            _reigns.Add(region, reigns = []);
-
+        var reigns = _reigns.GetOrAdd(region);
         var own = reigns.Find(reign => reign.Epoch == epoch);
         foreach (var (shared, others) in _reigns)
         {
@@ -185,8 +168,7 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
     /// <summary>I4: a backup that answered for an epoch takes nothing of a lower one.</summary>
     private void Took(GameServerProcess backup, RegionId region, ulong epoch, ulong number)
     {
-        if (!_taken.TryGetValue(backup.Incarnation, out var taken))
-            _taken.Add(backup.Incarnation, taken = new SpaceEpochs());
+        var taken = _taken.GetOrAdd(backup.Incarnation);
         if (number > 0 && epoch < taken.Of(region))
             Fail($"I4: {backup.Name} takes the log of {region} at epoch {epoch} after that of {taken.Of(region)}");
         taken.Note(region, epoch);

@@ -1,10 +1,6 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
 
@@ -34,11 +30,7 @@ internal static class OldWorld
         var spawned = SpawnDrops.In(RegionId.At(ThinWorld.Beside(x, z), 0), ThinWorld.Planet).ToList();
         spawned.ForEach(drop => Save(mesh, drop));
         for (var i = spawned.Count; i < count; i++)
-        {
-            var drop = EntityRecord.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32)));
-            Save(mesh, drop with { Body = drop.Body with { IsAsleep = true } });
-            mesh.Matter.Give(drop);
-        }
+            AddDrop(mesh, i, ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32)));
     }
 
     /// <summary>Fills four parts of one region with item drops, as a world does that was saved while the region was divided.</summary>
@@ -46,12 +38,7 @@ internal static class OldWorld
     {
         var whole = RegionId.At(ThinWorld.Beside(1, 1), 0);
         for (var i = 0; i < 4 * RegionEntities.CountMax - 100; i++)
-        {
-            var place = WorldPosition.FromMetres(400 + i % 2 * 1000 + i / 4 % 32, 8100, 400 + i / 2 % 2 * 1000 + i / 128);
-            var drop = EntityRecord.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, place);
-            Save(mesh, drop with { Body = drop.Body with { IsAsleep = true } });
-            mesh.Matter.Give(drop);
-        }
+            AddDrop(mesh, i, WorldPosition.FromMetres(400 + i % 2 * 1000 + i / 4 % 32, 8100, 400 + i / 2 % 2 * 1000 + i / 128));
 
         return whole;
     }
@@ -86,11 +73,13 @@ internal static class OldWorld
     /// <summary>Whether <see cref="AddConveyors"/> made a body.</summary>
     public static bool IsStorage(ulong id) => id - FirstStructure < Structures;
 
-    public static void Save(WholeMesh mesh, in EntityRecord lump, WorldPosition? cell = null)
+    public static void Save(WholeMesh mesh, in EntityRecord lump, WorldPosition? cell = null) =>
+        mesh.Database.SetEntity(RegionId.At(cell ?? lump.Body.Place, RegionId.LevelMax), lump.Body.Id.Value, lump.ToBytes());
+
+    private static void AddDrop(WholeMesh mesh, int number, WorldPosition place)
     {
-        var row = new byte[lump.SizeBound()];
-        var writer = new WireWriter(row);
-        lump.Write(ref writer);
-        mesh.Database.SetEntity(RegionId.At(cell ?? lump.Body.Place, RegionId.LevelMax), lump.Body.Id.Value, row[..writer.Length]);
+        var drop = EntityRecord.AtRest(new BodyId((ulong)number + 1), Material.Stone, 64, place);
+        Save(mesh, drop with { Body = drop.Body with { IsAsleep = true } });
+        mesh.Matter.Give(drop);
     }
 }

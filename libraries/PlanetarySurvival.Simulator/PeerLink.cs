@@ -1,5 +1,3 @@
-using PlanetarySurvival.Simulation.Core;
-
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>

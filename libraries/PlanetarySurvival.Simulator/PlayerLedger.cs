@@ -1,7 +1,4 @@
 using System.Runtime.CompilerServices;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
@@ -113,12 +110,8 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
         return (account, copy);
     }
 
-    private Copy CopyOf(Player player)
-    {
-        if (!_copies.TryGetValue(player, out var copy))
-            _copies.Add(player, copy = new Copy(State.Of(player), _accounts[player.Id].States.Count));
-        return copy;
-    }
+    private Copy CopyOf(Player player) =>
+        _copies.GetOrAdd(player, static (player, accounts) => new Copy(State.Of(player), accounts[player.Id].States.Count), _accounts);
 
     private void Begin(GameServerProcess server, Player player, Account account, Copy copy)
     {

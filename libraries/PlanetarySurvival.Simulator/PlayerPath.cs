@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Congestion;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Simulation.Players;

@@ -1,7 +1,4 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 
@@ -22,8 +21,6 @@ internal sealed class SimulatedDisk(int recordsPerFile = 400)
     private int _records;
 
     public bool IsEmpty => _files.Count == 0;
-
-    public bool HasUnflushed => _unflushed.Count > 0;
 
     /// <summary>How much is written and not yet flushed; the argument of a later <see cref="Flush"/>.</summary>
     public int Unflushed => _unflushed.Count;

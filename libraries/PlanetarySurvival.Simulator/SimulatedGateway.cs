@@ -1,8 +1,6 @@
 using System.Net;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Connections;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Simulation.Players;
 

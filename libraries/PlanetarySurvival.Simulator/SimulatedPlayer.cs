@@ -1,10 +1,7 @@
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Sessions;
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Simulator;
 

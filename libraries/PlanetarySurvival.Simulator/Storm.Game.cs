@@ -1,5 +1,3 @@
-using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.Simulator;
@@ -39,7 +37,7 @@ internal sealed partial class Storm
     private void Isolate(WorldPart part, long microseconds)
     {
         _time.Tell($"an operator isolates the {part.Kind} {part.Name}");
-        _mesh.Order(new MeshCommand.Isolate(new Isolation(part, Isolation.Ordered)));
+        _mesh.Order(new MeshCommand.Isolate(new(part, MeshCoordinator.Mesh.Isolation.Ordered)));
         _time.After(microseconds, Reopen);
 
         void Reopen()

@@ -167,10 +167,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
     {
         var (server, microseconds) = (AnyServer(), Lasting(Second, 9 * Second));
         foreach (var other in _mesh.Servers.Values.Where(other => other != server))
-        {
-            _mesh.Network.Cut(server.Name, other.Name, microseconds);
-            _mesh.Network.Cut(other.Name, server.Name, microseconds);
-        }
+            _mesh.Network.CutBoth(server.Name, other.Name, microseconds);
 
         _mesh.BreakLinks(server);
     }
@@ -260,21 +257,14 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
 
         leader.PartedUntil = _time.Now + microseconds;
         foreach (var coordinator in _mesh.Coordinators.Where(coordinator => coordinator != leader))
-            CutBoth(server.Name, coordinator.Name);
+            _mesh.Network.CutBoth(server.Name, coordinator.Name, microseconds);
         foreach (var other in _mesh.Servers.Values.Where(other => other != server))
         {
-            CutBoth(other.Name, leader.Name);
-            CutBoth(other.Name, server.Name);
+            _mesh.Network.CutBoth(other.Name, leader.Name, microseconds);
+            _mesh.Network.CutBoth(other.Name, server.Name, microseconds);
         }
 
-        _time.After(_time.Between(150 * Millisecond, 700 * Millisecond), () => _mesh.Elect(
-            (leader.Log.Index + 1 + _time.Pick(_mesh.Coordinators.Length - 1)) % _mesh.Coordinators.Length, formerHearsAfter: microseconds));
-
-        void CutBoth(string one, string other)
-        {
-            _mesh.Network.Cut(one, other, microseconds);
-            _mesh.Network.Cut(other, one, microseconds);
-        }
+        ElectAnother(leader, formerHearsAfter: microseconds);
     }
 
     public void LoseLeader()
@@ -283,8 +273,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
             return;
 
         leader.Stop(Lasting(100 * Millisecond, 5 * Second));
-        _time.After(_time.Between(150 * Millisecond, 700 * Millisecond), () =>
-            _mesh.Elect((leader.Log.Index + 1 + _time.Pick(_mesh.Coordinators.Length - 1)) % _mesh.Coordinators.Length));
+        ElectAnother(leader, formerHearsAfter: null);
     }
 
     public void LoseDatabase()
@@ -311,6 +300,9 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
         (database.MicrosecondsMax, database.AnswersLost, database.LateCommits) = (_time.Between(10 * Millisecond, Second), 0.2, 0.1);
         _time.After(Lasting(200 * Millisecond, 4 * Second), () => (database.MicrosecondsMax, database.AnswersLost, database.LateCommits) = (usual, 0, 0));
     }
+
+    private void ElectAnother(Coordinator leader, long? formerHearsAfter) => _time.After(_time.Between(150 * Millisecond, 700 * Millisecond), () =>
+        _mesh.Elect((leader.Log.Index + 1 + _time.Pick(_mesh.Coordinators.Length - 1)) % _mesh.Coordinators.Length, formerHearsAfter));
 
     private void CutFromCoordinators(GameServerProcess server, long microseconds)
     {
@@ -341,18 +333,8 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
     // At any time, after a tick whose messages then leave late, or while it waits for an answer of the coordinators.
     private void Stop(GameServerProcess server, long microseconds)
     {
-        switch (_time.Pick(3))
-        {
-            case 0:
-                server.Stop(microseconds);
-                break;
-            case 1:
-                server.StopsInTickFor = microseconds;
-                break;
-            case 2:
-                server.StopsInHeartbeatFor = microseconds;
-                break;
-        }
+        Action<long>[] ways = [server.Stop, time => server.StopsInTickFor = time, time => server.StopsInHeartbeatFor = time];
+        ways[_time.Pick(ways.Length)](microseconds);
     }
 
     // One way, or both.

@@ -1,5 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Transfers;
 

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
 

@@ -1,9 +1,5 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
 

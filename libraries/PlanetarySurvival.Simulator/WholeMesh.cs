@@ -1,11 +1,7 @@
-using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;

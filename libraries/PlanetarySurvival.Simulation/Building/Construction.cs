@@ -4,7 +4,6 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Structures;

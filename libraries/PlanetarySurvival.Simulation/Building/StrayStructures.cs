@@ -32,7 +32,7 @@ internal sealed class StrayStructures(TickContext context, OwnedRegions regions,
         for (var row = 0; row < region.Entities.Frozen.Length && leaving is not { Count: TransfersMax }; row++)
         {
             if (region.Entities.Frozen[row] is { Structure: not null } entity && !region.Id.Contains(entity.Body.Place) &&
-                context.Map.RegionAt(entity.Body.Place) is { Open: true, Owner: { } owner } home && context.IsLinked(owner) &&
+                context.Map.RegionAt(entity.Body.Place) is var home && context.Reaches(home) &&
                 networks.Of(region, entity.Body.Id) is { } part)
                 (leaving ??= []).Add((part, entity, home));
         }

@@ -140,8 +140,7 @@ internal sealed class HeardLines(TickContext context, PlayerRoster players) : IF
 
     private Listener ListenerOf(PlayerId player)
     {
-        if (!_listeners.TryGetValue(player, out var listener))
-            _listeners[player] = listener = new Listener();
+        var listener = _listeners.GetOrAdd(player);
         listener.ChangedAt = Now;
         return listener;
     }

@@ -5,13 +5,7 @@ namespace PlanetarySurvival.Simulation.Core;
 /// <summary>A region, player or client. Later folders keep their own state of it in its parts.</summary>
 internal abstract class PartHolder
 {
-    internal PartSlots Slots;
-
-    [InlineArray(8)]
-    internal struct PartSlots
-    {
-        private object? _first;
-    }
+    internal InlineArray8<object?> Slots;
 }
 
 /// <summary>

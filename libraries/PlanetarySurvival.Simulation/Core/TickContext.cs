@@ -1,4 +1,4 @@
-using PlanetarySurvival.Game;
+using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
 
@@ -104,6 +104,9 @@ internal sealed class TickContext(string server, Guid incarnation, Planet planet
     /// <summary>Whether a server is this one, or the link to the process that the map names is up.</summary>
     public bool IsLinked(string owner) =>
         owner == Server || (Peers.TryGetValue(owner, out var linked) && Map.Server(owner)?.Incarnation == linked);
+
+    /// <summary>Whether a region is open, and its owner is linked.</summary>
+    public bool Reaches([NotNullWhen(true)] RegionView? region) => region is { Open: true, Owner: { } owner } && IsLinked(owner);
 
     /// <summary>Remembers that an epoch of a region exists, and says whether it is not lower than any known one of that space (invariant I4).</summary>
     public bool IsCurrent(RegionId region, ulong epoch)

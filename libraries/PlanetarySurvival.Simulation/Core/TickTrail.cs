@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Core;
 
 /// <summary>What the tick is working on. If it throws, hangs or ends the process, this names the state that is to blame.</summary>

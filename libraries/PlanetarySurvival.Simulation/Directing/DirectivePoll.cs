@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Entities;
@@ -8,7 +7,6 @@ using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Directing;
 

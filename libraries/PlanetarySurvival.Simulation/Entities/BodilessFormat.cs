@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 
@@ -131,17 +130,10 @@ internal static class BodilessFormat
         var payload = message.Payload;
         Span<byte> bytes = stackalloc byte[HeaderSize + FieldsSize + payload.Length];
         var writer = new WireWriter(bytes);
-        WriteId(ref writer, message.To.Id);
-        WriteId(ref writer, message.From.Id);
-        writer.Int64(message.ExpiresAt);
-        writer.Byte((byte)message.Purpose);
-        writer.Byte(message.Number);
-        writer.Byte((byte)flags);
-        writer.UInt16(message.Item.Number);
-        writer.UInt32(message.Units);
-        WritePlace(ref writer, message.To);
-        WritePlace(ref writer, message.From);
-        writer.Bytes(payload.Bytes);
+        var (to, from) = (message.To, message.From);
+        writer.Put(to.Id.Value).Put(to.Id.IsPlayer).Put(from.Id.Value).Put(from.Id.IsPlayer).Int64(message.ExpiresAt);
+        writer.Put((byte)message.Purpose).Put(message.Number).Put((byte)flags).Put(message.Item.Number).Put(message.Units);
+        writer.Put(to.Place).Put(to.NamedType).Put(from.Place).Put(from.NamedType).Bytes(payload.Bytes);
         return EntityRecord.Bodiless(message.Id, message.Place) with { Type = LongType, Components = new EntityComponents(bytes) };
     }
 
@@ -149,30 +141,14 @@ internal static class BodilessFormat
     {
         Span<byte> bytes = stackalloc byte[HeaderSize + 10];
         var writer = new WireWriter(bytes[HeaderSize..]);
-        writer.UInt16(owed.Pile.Item.Number);
-        writer.UInt32(owed.Pile.Units);
-        writer.UInt32(owed.Pile.ExpiresAt);
+        writer.Put(owed.Pile.Item.Number).Put(owed.Pile.Units).Put(owed.Pile.ExpiresAt);
         return EntityRecord.Bodiless(owed.Id, owed.Place) with { Type = OwedType, Components = new EntityComponents(bytes) };
     }
 
-    private static EntityId ReadId(ref WireReader reader) => new(reader.UInt64(), reader.Byte() != 0);
-
-    private static void WriteId(ref WireWriter writer, EntityId id)
-    {
-        writer.UInt64(id.Value);
-        writer.Byte(id.IsPlayer ? (byte)1 : (byte)0);
-    }
+    private static EntityId ReadId(ref WireReader reader) => new(reader.UInt64(), reader.Bool());
 
     private static EntityAddress ReadPlace(ref WireReader reader, in EntityAddress address) =>
-        address with { Place = new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()), NamedType = reader.UInt16() };
-
-    private static void WritePlace(ref WireWriter writer, in EntityAddress address)
-    {
-        writer.Int64(address.Place.X);
-        writer.Int64(address.Place.Y);
-        writer.Int64(address.Place.Z);
-        writer.UInt16(address.NamedType);
-    }
+        address with { Place = reader.Place(), NamedType = reader.UInt16() };
 
     /// <summary>Of a later release, and kept as it is.</summary>
     private sealed class UnknownRecord(in EntityRecord entity) : BodilessRecord(entity.Body.Id, entity.Body.Place)

@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Entities;
 
 /// <summary>A bounding box of rigid bodies, with a margin: a player outside it cannot touch any of them in the next tick. The default is empty.</summary>

@@ -1,5 +1,3 @@
-using PlanetarySurvival.Game;
-
 namespace PlanetarySurvival.Simulation.Entities;
 
 /// <summary>

@@ -1,11 +1,10 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
-using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Entities;
 
 /// <summary>An entity's component bytes, inline, so that records are values and changing one allocates nothing.</summary>
-internal readonly struct EntityComponents : IEquatable<EntityComponents>
+internal readonly record struct EntityComponents
 {
     private readonly Buffer _buffer;
     private readonly int _length;
@@ -20,8 +19,6 @@ internal readonly struct EntityComponents : IEquatable<EntityComponents>
     public ReadOnlySpan<byte> Bytes => _buffer[.._length];
 
     public bool Equals(EntityComponents other) => Bytes.SequenceEqual(other.Bytes);
-
-    public override bool Equals(object? obj) => obj is EntityComponents other && Equals(other);
 
     public override int GetHashCode() => _length;
 

@@ -1,8 +1,6 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Movement;
 
@@ -65,24 +63,27 @@ internal static class EntityFormat
     public static void Write(this in EntityRecord entity, ref WireWriter writer)
     {
         var (body, isExtended) = (entity.Body, IsExtended(entity));
-        writer.UInt64(body.Id.Value);
-        writer.Byte(entity.Item.IsInBag ? (byte)0 : (byte)entity.Item.Number);
-        writer.UInt32(entity.Units);
-        writer.UInt64(BitConverter.DoubleToUInt64Bits(body.X));
-        writer.UInt64(BitConverter.DoubleToUInt64Bits(body.Y));
-        writer.UInt64(BitConverter.DoubleToUInt64Bits(body.Z));
+        writer.Put(body.Id.Value).Put(entity.Item.IsInBag ? (byte)0 : (byte)entity.Item.Number).Put(entity.Units);
+        writer.Put(BitConverter.DoubleToUInt64Bits(body.X)).Put(BitConverter.DoubleToUInt64Bits(body.Y)).Put(BitConverter.DoubleToUInt64Bits(body.Z));
         writer.Vector3(new Vector3(body.Rotation.X, body.Rotation.Y, body.Rotation.Z));
         writer.Single(body.Rotation.W);
         writer.Vector3(body.Velocity);
         writer.Vector3(body.Spin);
-        writer.UInt64(body.Island.Value);
-        writer.UInt16(body.RestTicks);
+        writer.Put(body.Island.Value).Put(body.RestTicks);
         writer.Byte((byte)((body.IsAsleep ? AsleepFlag : 0) | (entity.IsPassable ? PassableFlag : 0) | (entity.Gait.Jumps ? JumpsFlag : 0) |
             (entity.HasOwnShape ? OwnShapeFlag : 0) | (isExtended ? ExtendedFlag : 0)));
         if (entity.Structure is { } structure)
             Write(ref writer, structure, isExtended ? null : GameContent.Standard.FindStructure(entity.Item.Number));
         if (isExtended)
             WriteExtension(ref writer, entity);
+    }
+
+    public static byte[] ToBytes(this in EntityRecord entity)
+    {
+        var bytes = entity.SizeBound() <= 2048 ? stackalloc byte[entity.SizeBound()] : new byte[entity.SizeBound()];
+        var writer = new WireWriter(bytes);
+        entity.Write(ref writer);
+        return bytes[..writer.Length].ToArray();
     }
 
     /// <summary>Reads an entity. Whether a region can hold it, <see cref="RegionEntities.Add"/> decides.</summary>
@@ -152,7 +153,7 @@ internal static class EntityFormat
 
     private static Structure ReadStructure(ref WireReader reader, StructureKind? standard)
     {
-        var owner = new PlayerId(reader.UInt64());
+        var owner = reader.Player();
         if (standard is { Machine: null })
             return new Structure(owner, new MachineState(0, 0, Inventory.Read(ref reader)));
         if (standard is not null)
@@ -166,18 +167,11 @@ internal static class EntityFormat
     private static void WriteExtension(ref WireWriter writer, in EntityRecord entity)
     {
         var (shape, gait, components) = (entity.Body.Shape, entity.Gait, entity.Components);
-        writer.UInt16(entity.Item.Number);
-        writer.UInt16(entity.Type);
-        writer.Byte((byte)entity.Motion);
-        writer.UInt32(entity.Revision);
-        writer.Byte((byte)shape.Kind);
+        writer.Put(entity.Item.Number).Put(entity.Type).Put((byte)entity.Motion).Put(entity.Revision).Put((byte)shape.Kind);
         writer.Vector3(new Vector3(shape.HalfX, shape.HalfY, shape.HalfZ));
         writer.Single(entity.Body.MassKilograms);
-        writer.UInt16(gait.Yaw);
-        writer.SByte(gait.Forward);
-        writer.Byte((byte)gait.Flags);
-        writer.UInt16((ushort)components.Bytes.Length);
-        writer.Bytes(components.Bytes);
+        writer.Put(gait.Yaw).SByte(gait.Forward);
+        writer.Put((byte)gait.Flags).Put((ushort)components.Bytes.Length).Bytes(components.Bytes);
     }
 
     private static EntityRecord ReadExtension(ref WireReader reader, BodyId id, uint units, Structure? structure, byte flags)

@@ -1,8 +1,6 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;

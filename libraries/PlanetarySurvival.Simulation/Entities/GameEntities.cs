@@ -1,7 +1,5 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Paths;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Entities;
 

@@ -55,7 +55,8 @@ internal sealed class OpenGround(TickContext context, OwnedRegions regions, Terr
     public WorldPosition? LandOnThisServer(WorldPosition from) =>
         Surfaces(context.Planet.Surface(from), place => Holder(place) is { IsAuthoritative: true }).Cast<WorldPosition?>().FirstOrDefault();
 
-    private static WorldPosition Beside(WorldPosition place, int angle, double metres)
+    /// <summary>The place at a horizontal distance, in a direction of 1/65536 turn.</summary>
+    public static WorldPosition Beside(WorldPosition place, int angle, double metres)
     {
         var frame = new SurfaceFrame(DoubleVector.From(place));
         var (sine, cosine) = Angle.SineCosine((ushort)angle);

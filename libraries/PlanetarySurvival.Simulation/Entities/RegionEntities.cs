@@ -1,8 +1,6 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
@@ -284,7 +282,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         _extent = null;
         Arrangement++;
         _free.Add(entity.Body.Id, entity);
-        CountOwned(entity.DroppedBy, isStructure: false, 1);
+        _owned.Tally((entity.DroppedBy, IsStructure: false), 1);
         return refusal;
     }
 
@@ -471,14 +469,14 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         _moving.Remove(id);
         if (_free.Remove(id, out var free))
         {
-            CountOwned(free.DroppedBy, isStructure: false, -1);
+            _owned.Tally((free.DroppedBy, IsStructure: false), -1);
             return _world!.Remove(id);
         }
 
         _frozenRows.Remove(id, out var row);
         var entity = _frozen[row];
         FrozenArrangement++;
-        CountOwned(entity.Owner, entity.Structure is not null, -1);
+        _owned.Tally((entity.Owner, entity.Structure is not null), -1);
         if (entity.Structure is not null)
         {
             _leavingStructures.Remove(id);
@@ -500,13 +498,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         FrozenArrangement++;
         _frozenRows.Add(entity.Body.Id, _frozen.Count);
         _frozen.Add(entity);
-        CountOwned(entity.Owner, entity.Structure is not null, 1);
-    }
-
-    private void CountOwned(PlayerId owner, bool isStructure, int change)
-    {
-        if ((CollectionsMarshal.GetValueRefOrAddDefault(_owned, (owner, isStructure), out _) += change) == 0)
-            _owned.Remove((owner, isStructure));
+        _owned.Tally((entity.Owner, entity.Structure is not null), 1);
     }
 
     private void Enlarge(int bodiesMax)

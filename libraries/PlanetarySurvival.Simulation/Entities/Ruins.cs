@@ -1,5 +1,4 @@
 using System.Numerics;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;

@@ -1,5 +1,4 @@
 using PlanetarySurvival.World;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Entities;
 

@@ -16,26 +16,21 @@ internal static class StoredRows
     }
 
     /// <summary>The <see cref="EntityRecord.WakeTime"/> of a row that is written. One that cannot be read has none.</summary>
-    public static WakeTime WakeTimeOf(EntitySave row)
-    {
-        var reader = new WireReader(row.State);
-        return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is var entity && reader.Complete
-            ? entity.WakeTime
-            : default;
-    }
+    public static WakeTime WakeTimeOf(EntitySave row) => TryReadExtended(row)?.WakeTime ?? default;
 
     /// <summary>The parcel or receipt in a row that is written; null for any other.</summary>
-    public static ParcelRecord? ParcelOf(EntitySave row)
-    {
-        var reader = new WireReader(row.State);
-        return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is { HasBody: false } entity && reader.Complete
-            ? BodilessFormat.Read(entity) as ParcelRecord
-            : null;
-    }
+    public static ParcelRecord? ParcelOf(EntitySave row) =>
+        TryReadExtended(row) is { HasBody: false } entity ? BodilessFormat.Read(entity) as ParcelRecord : null;
 
     public static InvalidDataException Unreadable(ChunkId chunk) =>
         new(chunk.IsNone ? "A row of region_chunks has an invalid chunk id." : $"Row {(long)chunk.Packed} of region_chunks is malformed.");
 
     public static InvalidDataException UnreadableTransfers(RegionId region) =>
         new($"The transfers in row {(long)region.Packed} of region_journals are malformed.");
+
+    private static EntityRecord? TryReadExtended(EntitySave row)
+    {
+        var reader = new WireReader(row.State);
+        return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is var entity && reader.Complete ? entity : null;
+    }
 }

@@ -1,5 +1,4 @@
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Entities;
 

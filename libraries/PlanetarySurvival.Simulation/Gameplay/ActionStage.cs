@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
@@ -8,7 +7,6 @@ using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Simulation.Visibility;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Crafting;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Queries;

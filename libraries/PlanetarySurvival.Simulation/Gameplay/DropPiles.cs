@@ -2,7 +2,6 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Gameplay;

@@ -1,5 +1,4 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Rules;
@@ -126,7 +125,7 @@ internal sealed class InputStage(
     private void Moved(Player player, in PlayerBody before, OwnedRegion region)
     {
         var leewayMetres = Math.Max(SimulationOptions.TransferHysteresisMetres, player.Crossing.LeewayMetres);
-        if (IsBeyond(player.Body.Position, region.Id.EdgeMetres, leewayMetres + WallMetres))
+        if (player.Crossing.IsBeyond(leewayMetres + WallMetres))
         {
             player.Body = player.Body with { Position = before.Position, Velocity = Vector3.Zero };
             if (!player.Crossing.WasStoppedAtBoundary)
@@ -140,11 +139,5 @@ internal sealed class InputStage(
         if ((player.Body.Flags & ~before.Flags & BodyFlags.OnGround) != 0 &&
             -Vector3.Dot(before.Velocity, Vector3.Normalize(player.Place.RelativeTo(default))) is >= LandingSpeedMin and var speed)
             game.Raise(player, new Trigger { Event = PlayerEvent.Landed, LandingSpeed = speed });
-    }
-
-    private static bool IsBeyond(Vector3 position, float edge, float wall)
-    {
-        var far = edge + wall;
-        return position.X < -wall || position.Y < -wall || position.Z < -wall || position.X > far || position.Y > far || position.Z > far;
     }
 }

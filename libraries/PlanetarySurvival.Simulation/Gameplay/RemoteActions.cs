@@ -1,11 +1,9 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Crafting;
 using PlanetarySurvival.World.Edits;
 
@@ -44,7 +42,7 @@ internal sealed class RemoteActions(TickContext context, OwnedRegions regions, P
     /// <summary>A player's hand reaches for a place in another region. Nothing was done if this is a refusal.</summary>
     public ActionRefusal Begin(Player player, in PlayerAction action, WorldPosition place, RegionId target)
     {
-        if (context.Map.Region(target) is not { Open: true, Owner: { } owner } || !context.IsLinked(owner) || _open.Count == OpenMax)
+        if (!context.Reaches(context.Map.Region(target)) || _open.Count == OpenMax)
             return ActionRefusal.Unreachable;
 
         // The client repeats it at the next owner.

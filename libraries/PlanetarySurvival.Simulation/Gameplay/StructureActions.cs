@@ -1,10 +1,8 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Gameplay;

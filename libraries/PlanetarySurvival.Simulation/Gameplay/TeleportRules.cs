@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Rules;

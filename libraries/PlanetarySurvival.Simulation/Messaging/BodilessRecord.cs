@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>Something that a region logs, replicates and saves like an entity, but that has no body.</summary>

@@ -1,6 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>A message of the game, or an order that a handler has given.</summary>

@@ -1,6 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>The parcels that a region has lately deposited in the database, and its receipts for those that it has collected.</summary>

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>A message's bytes, inline, so that one which is delivered at once allocates nothing.</summary>
-internal readonly struct Payload : IEquatable<Payload>
+internal readonly record struct Payload
 {
     /// <summary>What a stored row has room for: an order and the largest reply.</summary>
     public const int BytesMax = 169;
@@ -25,8 +25,6 @@ internal readonly struct Payload : IEquatable<Payload>
     public ReadOnlySpan<byte> Bytes => _buffer[.._length];
 
     public bool Equals(Payload other) => Bytes.SequenceEqual(other.Bytes);
-
-    public override bool Equals(object? obj) => obj is Payload other && Equals(other);
 
     public override int GetHashCode() => _length;
 

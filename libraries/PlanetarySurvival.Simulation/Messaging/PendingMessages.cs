@@ -1,5 +1,3 @@
-using PlanetarySurvival.Game;
-
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>A region's messages that have not taken effect yet.</summary>
@@ -54,9 +52,9 @@ internal sealed class PendingMessages : RecordList<PendingMessage>
 
     protected override void Index(PendingMessage record, int change)
     {
-        Tally(_bySender, record.Message.From.Id, change);
+        _bySender.Tally(record.Message.From.Id, change);
         if (record.Message is { Travels: true, IsUnderWay: true })
-            Tally(_travelling, (record.Message.From.Id, record.Message.Destination), change);
+            _travelling.Tally((record.Message.From.Id, record.Message.Destination), change);
     }
 }
 

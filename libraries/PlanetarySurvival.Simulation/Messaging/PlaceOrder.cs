@@ -23,9 +23,7 @@ internal readonly record struct PlaceOrder(WorldPosition Place, byte Size = 0, M
         Span<byte> bytes = stackalloc byte[Bytes];
         payload[..Math.Min(Bytes, payload.Length)].CopyTo(bytes);
         var reader = new WireReader(bytes);
-        return new PlaceOrder(
-            new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()), reader.Byte(), (Material)reader.Byte(),
-            new PlayerId(reader.UInt64()))
+        return new PlaceOrder(reader.Place(), reader.Byte(), (Material)reader.Byte(), reader.Player())
         {
             Corners = reader.Byte(),
             Outcome = (ActionRefusal)reader.Byte(),
@@ -35,14 +33,7 @@ internal readonly record struct PlaceOrder(WorldPosition Place, byte Size = 0, M
     public Span<byte> Write(Span<byte> bytes)
     {
         var writer = new WireWriter(bytes);
-        writer.Int64(Place.X);
-        writer.Int64(Place.Y);
-        writer.Int64(Place.Z);
-        writer.Byte(Size);
-        writer.Byte((byte)Material);
-        writer.UInt64(By.Value);
-        writer.Byte(Corners);
-        writer.Byte((byte)Outcome);
+        writer.Put(Place).Put(Size).Put((byte)Material).Put(By).Put(Corners).Put((byte)Outcome);
         return bytes;
     }
 }

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Messaging;
 
@@ -34,13 +33,6 @@ internal class RecordList<TRecord>
         _records.RemoveAt(_records.Count - 1);
         if (row < _records.Count)
             _rows[_records[row].Id] = row;
-    }
-
-    protected static void Tally<TKey>(Dictionary<TKey, int> counts, TKey key, int change)
-        where TKey : notnull
-    {
-        if ((CollectionsMarshal.GetValueRefOrAddDefault(counts, key, out _) += change) == 0)
-            counts.Remove(key);
     }
 
     /// <summary>A record has come (1) or gone (-1).</summary>

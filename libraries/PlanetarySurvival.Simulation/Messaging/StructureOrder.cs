@@ -14,20 +14,13 @@ internal readonly record struct StructureOrder(uint Value, PlayerId By, ushort Y
     public static StructureOrder Read(ReadOnlySpan<byte> payload)
     {
         var reader = new WireReader(payload);
-        return new StructureOrder(
-            reader.UInt32(), new PlayerId(reader.UInt64()), reader.UInt16(),
-            new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()));
+        return new StructureOrder(reader.UInt32(), reader.Player(), reader.UInt16(), reader.Place());
     }
 
     public Span<byte> Write(Span<byte> bytes)
     {
         var writer = new WireWriter(bytes);
-        writer.UInt32(Value);
-        writer.UInt64(By.Value);
-        writer.UInt16(Yaw);
-        writer.Int64(Foot.X);
-        writer.Int64(Foot.Y);
-        writer.Int64(Foot.Z);
+        writer.Put(Value).Put(By).Put(Yaw).Put(Foot);
         return bytes;
     }
 }

@@ -1,7 +1,3 @@
-using System.Runtime.InteropServices;
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>A region's timers. A tick looks only at the first one that is due, and at the first one that is to be tried again.</summary>
@@ -50,7 +46,7 @@ internal sealed class Timers : RecordList<GameTimer>
     protected override void Index(GameTimer record, int change)
     {
         var id = record.Id.Value;
-        Tally(_bySender, record.Message.From.Id, change);
+        _bySender.Tally(record.Message.From.Id, change);
         if (change > 0)
             _scheduled.Add((record.DueAt, id));
         else if (!_scheduled.Remove((record.DueAt, id)))
@@ -58,7 +54,7 @@ internal sealed class Timers : RecordList<GameTimer>
         if (record.Carrier is not { } carrier)
             return;
 
-        var attached = CollectionsMarshal.GetValueRefOrAddDefault(_byRecipient, carrier, out _) ??= [];
+        var attached = _byRecipient.GetOrAdd(carrier);
         if (change > 0)
             attached.Add(id);
         else if (attached.Remove(id) && attached.Count == 0)

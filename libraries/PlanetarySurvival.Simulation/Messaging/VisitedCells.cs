@@ -1,6 +1,3 @@
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Messaging;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
 

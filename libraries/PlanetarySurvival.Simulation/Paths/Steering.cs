@@ -1,4 +1,3 @@
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulation.Players;
@@ -77,7 +76,7 @@ internal sealed class PlayerGameState
         var reader = new WireReader(bytes);
         var (mail, flags) = (reader.UInt64(), reader.Byte());
         var kind = flags & ~LastOrderFlag;
-        var destination = kind == 0 ? null : new Teleport(0, new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()), IsToSpawn: kind == 2);
+        var destination = kind == 0 ? null : new Teleport(0, reader.Place(), IsToSpawn: kind == 2);
         var lastOrder = (flags & LastOrderFlag) == 0 ? 0 : reader.UInt64();
         var bag = Bag.Read(ref reader);
         var components = reader.Bytes(reader.Remaining);
@@ -110,11 +109,7 @@ internal sealed class PlayerGameState
         writer.UInt64(MailNumber);
         writer.Byte((byte)((Destination is null ? 0 : Destination.IsToSpawn ? 2 : 1) | (LastOrder == 0 ? 0 : LastOrderFlag)));
         if (Destination is { Place: var place })
-        {
-            writer.Int64(place.X);
-            writer.Int64(place.Y);
-            writer.Int64(place.Z);
-        }
+            writer.Put(place);
 
         if (LastOrder != 0)
             writer.UInt64(LastOrder);

@@ -68,16 +68,11 @@ internal readonly record struct PlayerRecord(
     public void Write(ref WireWriter writer, scoped ReadOnlySpan<byte> extension, bool isExtensionLogged)
     {
         var flag = extension.IsEmpty ? 0 : isExtensionLogged ? SameExtensionFlag : ExtensionFlag;
-        writer.UInt64(Id.Value);
-        writer.UInt64(Session);
-        writer.UInt64(Epoch);
-        writer.UInt64(Region.Packed);
+        writer.Put(Id).Put(Session).Put(Epoch).Put(Region);
         Body.Write(ref writer);
         writer.UInt16(Yaw);
         Pose.Write(ref writer);
-        writer.UInt32(Progress.Experience);
-        writer.UInt64(Progress.Technologies);
-        writer.UInt32(AppliedInput);
+        writer.Put(Progress.Experience).Put(Progress.Technologies).Put(AppliedInput);
         var marks = (LossCounted ? LossCountedFlag : 0) | (IsLoginAnnounced ? LoginAnnouncedFlag : 0) | TeleportCount << TeleportsShift;
         writer.Byte((byte)(flag | marks));
         Inventory.Write(ref writer);
@@ -93,10 +88,8 @@ internal readonly record struct PlayerRecord(
     /// <param name="logged">The players as the log's previous entries left them.</param>
     public static PlayerRecord Read(ref WireReader reader, Dictionary<PlayerId, PlayerRecord>? logged = null)
     {
-        var id = new PlayerId(reader.UInt64());
-        var session = reader.UInt64();
-        var epoch = reader.UInt64();
-        if (!RegionId.TryUnpack(reader.UInt64(), out var region) || id.IsNone)
+        var (id, session, epoch, region) = (reader.Player(), reader.UInt64(), reader.UInt64(), reader.Region());
+        if (id.IsNone)
             reader.Fail();
 
         var body = PlayerBody.Read(ref reader);

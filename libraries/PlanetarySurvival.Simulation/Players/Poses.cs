@@ -1,5 +1,4 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Reach;
 

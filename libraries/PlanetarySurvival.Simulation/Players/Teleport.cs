@@ -1,5 +1,3 @@
-using PlanetarySurvival.Game;
-
 namespace PlanetarySurvival.Simulation.Players;
 
 /// <summary>A teleport that a server carries out.</summary>
@@ -26,9 +24,5 @@ internal sealed record Teleport(ulong Id, WorldPosition Place, bool IsToSpawn)
     }
 
     /// <summary>Id (8) and flags (1). Each of the other flags implies <see cref="IsToSpawn"/>.</summary>
-    public void Write(ref WireWriter writer)
-    {
-        writer.UInt64(Id);
-        writer.Byte((byte)((IsToSpawn ? 1 : 0) | (IsByPlayer ? 2 : 0) | (IsFallback ? 4 : 0)));
-    }
+    public void Write(ref WireWriter writer) => writer.Put(Id).Put((byte)((IsToSpawn ? 1 : 0) | (IsByPlayer ? 2 : 0) | (IsFallback ? 4 : 0)));
 }

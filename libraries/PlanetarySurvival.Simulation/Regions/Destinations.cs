@@ -18,7 +18,7 @@ internal sealed class Destinations(TickContext context)
     /// <summary>Returns the region at a place if a transfer to it can begin. Otherwise it is asked for.</summary>
     public RegionView? Reach(WorldPosition place, OwnedRegion from)
     {
-        if (context.Map.RegionAt(place) is { Open: true, Owner: { } owner } target && context.IsLinked(owner))
+        if (context.Map.RegionAt(place) is var target && context.Reaches(target))
             return target;
 
         Want(place, from);

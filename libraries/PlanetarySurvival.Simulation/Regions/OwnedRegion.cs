@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>A region that the map assigns to this process at one epoch: its lease, phase and log. Its contents are its parts.</summary>

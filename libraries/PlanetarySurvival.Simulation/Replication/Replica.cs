@@ -4,7 +4,6 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Replication;
@@ -250,7 +249,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 break;
 
             case LogEntryKind.PlayerGone:
-                Players.Remove(new PlayerId(reader.UInt64()));
+                Players.Remove(reader.Player());
                 break;
 
             case LogEntryKind.Intent:
@@ -279,8 +278,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 return TryApplyPagedOut(ref reader);
 
             case LogEntryKind.Entity or LogEntryKind.OwnedDrop:
-                var isSaved = reader.Byte() != 0;
-                var entity = EntityFormat.Read(ref reader) with { DroppedBy = kind == LogEntryKind.OwnedDrop ? new PlayerId(reader.UInt64()) : default };
+                var isSaved = reader.Bool();
+                var entity = EntityFormat.Read(ref reader) with { DroppedBy = kind == LogEntryKind.OwnedDrop ? reader.Player() : default };
                 Entities[entity.Body.Id] = entity;
                 if (!isSaved)
                     Unsaved.Entities[entity.Body.Id] = number;
@@ -301,7 +300,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 break;
 
             case LogEntryKind.FormerPlayer:
-                FormerPlayers.Add(new FormerPlayer(PlayerRecord.Read(ref reader), WasTransferred: reader.Byte() != 0), tick: 0);
+                FormerPlayers.Add(new FormerPlayer(PlayerRecord.Read(ref reader), WasTransferred: reader.Bool()), tick: 0);
                 break;
 
             case LogEntryKind.Sealed:
@@ -322,10 +321,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 
     private bool TryApplyChunk(ulong number, ref WireReader reader)
     {
-        var isChunk = ChunkId.TryUnpack(reader.UInt64(), out var chunk);
-        var (stamp, flags) = (reader.UInt64(), reader.Byte());
+        var (chunk, stamp, flags) = (reader.Chunk(), reader.UInt64(), reader.Byte());
         var delta = reader.Bytes((int)Math.Min(reader.UInt32(), int.MaxValue));
-        if (reader.Failed || !isChunk)
+        if (reader.Failed)
             return false;
 
         // A change to a chunk that has not been copied yet is contained in the copy that comes.

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Entities;
@@ -7,7 +6,6 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Simulation.Visibility;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;

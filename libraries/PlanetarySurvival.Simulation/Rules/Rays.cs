@@ -1,7 +1,5 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;

@@ -1,10 +1,8 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.Visibility;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 

@@ -1,7 +1,5 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Visibility;
 

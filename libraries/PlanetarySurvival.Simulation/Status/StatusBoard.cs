@@ -5,7 +5,6 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Status;
 
@@ -165,17 +164,11 @@ internal sealed class StatusBoard(
         if (home.IsNone)
             return;
 
-        for (var x = -1; x <= 1; x++)
+        for (var i = 0; i < 27; i++)
         {
-            for (var y = -1; y <= 1; y++)
-            {
-                for (var z = -1; z <= 1; z++)
-                {
-                    var near = home.Neighbour(x, y, z);
-                    if (!near.IsNone && near.DistanceMetres(place) < WantedMetres)
-                        wanted.Add(near);
-                }
-            }
+            var near = home.Neighbour(i / 9 - 1, i / 3 % 3 - 1, i % 3 - 1);
+            if (!near.IsNone && near.DistanceMetres(place) < WantedMetres)
+                wanted.Add(near);
         }
     }
 }

@@ -27,11 +27,7 @@ internal readonly record struct ChunkGroup(ChunkId Corner, ulong Mask) : IWritab
 
     public bool IsIn(RegionId region) => Of(Corner).Corner == Corner && Corner.Region(region.Level) == region;
 
-    public void Write(ref WireWriter writer)
-    {
-        writer.UInt64(Corner.Packed);
-        writer.UInt64(Mask);
-    }
+    public void Write(ref WireWriter writer) => writer.Put(Corner).Put(Mask);
 
     public Enumerator GetEnumerator() => new(this);
 

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Voxels;
@@ -43,7 +42,7 @@ internal sealed class TerrainLedger(VoxelField field)
         if (Field.DeltaOf(chunk) is not null)
         {
             _stamps[chunk] = stamp;
-            (CollectionsMarshal.GetValueRefOrAddDefault(_byRoot, root, out _) ??= []).Add(chunk);
+            _byRoot.GetOrAdd(root).Add(chunk);
         }
         else if (_stamps.Remove(chunk) && _byRoot[root].Remove(chunk) && _byRoot[root].Count == 0)
         {

@@ -38,6 +38,13 @@ internal sealed class Crossing(Player player)
     /// <summary>The teleport that brought the player here, until it has been put on the ground.</summary>
     public Teleport? Landing { get; set; }
 
+    /// <summary>Whether the player is outside its region by more than a margin, along any axis.</summary>
+    public bool IsBeyond(float marginMetres)
+    {
+        var (position, near, far) = (player.Body.Position, -marginMetres, player.Region.Id.EdgeMetres + marginMetres);
+        return position.X < near || position.Y < near || position.Z < near || position.X > far || position.Y > far || position.Z > far;
+    }
+
     /// <summary>Lets the player stay in its region for three seconds, from wherever it stands now, so that the next action there needs no transfer.</summary>
     public void Visit()
     {

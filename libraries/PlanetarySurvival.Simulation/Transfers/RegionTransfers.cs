@@ -2,7 +2,6 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 

@@ -6,19 +6,9 @@ public readonly record struct TransferId(RegionId Source, ulong Epoch, uint Coun
     /// <summary>Bytes on the wire.</summary>
     public const int Size = 20;
 
-    public void Write(ref WireWriter writer)
-    {
-        writer.UInt64(Source.Packed);
-        writer.UInt64(Epoch);
-        writer.UInt32(Count);
-    }
+    public void Write(ref WireWriter writer) => writer.Put(Source).Put(Epoch).Put(Count);
 
-    public static TransferId Read(ref WireReader reader)
-    {
-        if (!RegionId.TryUnpack(reader.UInt64(), out var source))
-            reader.Fail();
-        return new TransferId(source, reader.UInt64(), reader.UInt32());
-    }
+    public static TransferId Read(ref WireReader reader) => new(reader.Region(), reader.UInt64(), reader.UInt32());
 
     /// <summary>Whether this id is older than another of the same region.</summary>
     public bool IsBelow(TransferId other) => Epoch < other.Epoch || (Epoch == other.Epoch && Count < other.Count);

@@ -1,7 +1,5 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
@@ -50,9 +48,9 @@ internal abstract record TransferPayload
     public static TransferPayload Read(ref WireReader reader, out EntityRecord entity)
     {
         entity = EntityFormat.Read(ref reader);
-        var (player, sequence, size) = (new PlayerId(reader.UInt64()), reader.UInt32(), reader.Byte());
-        var fill = new Fill(player, sequence, (byte)(size & 127), new(reader.Int64(), reader.Int64(), reader.Int64()), (Hand)(size >> 7));
-        entity = entity with { DroppedBy = new PlayerId(reader.UInt64()) };
+        var (player, sequence, size) = (reader.Player(), reader.UInt32(), reader.Byte());
+        var fill = new Fill(player, sequence, (byte)(size & 127), reader.Place(), (Hand)(size >> 7));
+        entity = entity with { DroppedBy = reader.Player() };
         var structure = new BodyId(reader.UInt64());
         TransferPayload payload = structure != default ? new Parcel(structure, fill.Place)
             : fill.Size > 0 ? fill
@@ -69,14 +67,9 @@ internal abstract record TransferPayload
     {
         var place = Destination ?? (this is Items items ? new WorldPosition(items.UnearnedUnits, Pack(items.Completes), 0) : default);
         (this is Relocation ? entity.At(place) : entity).Write(ref writer);
-        writer.UInt64(Owner.Value);
-        writer.UInt32((this as Items)?.Sequence ?? (this as Fill)?.Sequence ?? 0);
+        writer.Put(Owner).Put((this as Items)?.Sequence ?? (this as Fill)?.Sequence ?? 0u);
         writer.Byte((byte)(this is Fill fill ? fill.Size | (int)fill.Hand << 7 : 0));
-        writer.Int64(place.X);
-        writer.Int64(place.Y);
-        writer.Int64(place.Z);
-        writer.UInt64(entity.DroppedBy.Value);
-        writer.UInt64((this as Parcel)?.Structure.Value ?? 0);
+        writer.Put(place).Put(entity.DroppedBy).Put((this as Parcel)?.Structure.Value ?? 0UL);
     }
 
     private static long Pack(in PlayerAction action) =>

@@ -1,4 +1,3 @@
-using System.Numerics;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
@@ -51,9 +50,9 @@ internal sealed class TransferSource(
         _crossing.Clear();
         foreach (var player in region.Players)
         {
-            var isBeyond = IsBeyond(region, player.Body.Position, SimulationOptions.TransferHysteresisMetres);
+            var isBeyond = player.Crossing.IsBeyond(SimulationOptions.TransferHysteresisMetres);
             player.Crossing.WasStoppedAtBoundary &= isBeyond;
-            var isVisiting = player.Inputs.Applied < player.Crossing.LeewayUntilInput && !IsBeyond(region, player.Body.Position, player.Crossing.LeewayMetres);
+            var isVisiting = player.Inputs.Applied < player.Crossing.LeewayUntilInput && !player.Crossing.IsBeyond(player.Crossing.LeewayMetres);
             if (!isBeyond)
                 player.Crossing.LeewayMetres = 0;
             if (!player.HasTransfer && player.IsVisible && !Stays(player) && context.Tick >= player.Crossing.TransferAfterTick &&
@@ -89,7 +88,7 @@ internal sealed class TransferSource(
         var drawnTo = player.Crossing.DrawnTo.IsNone ? null : context.Map.Region(player.Crossing.DrawnTo);
         player.Crossing.DrawnTo = default;
         var target = drawnTo?.Region.DistanceMetres(player.Place) < Crossing.DrawnMetresMax ? drawnTo
-            : IsBeyond(region, player.Body.Position, SimulationOptions.TransferHysteresisMetres) ? context.Map.RegionAt(player.Place)
+            : player.Crossing.IsBeyond(SimulationOptions.TransferHysteresisMetres) ? context.Map.RegionAt(player.Place)
             : null;
         if (target is { Owner: { } owner, Open: true } && target.Region != region.Id && CanReach(region, owner))
         {
@@ -401,10 +400,4 @@ internal sealed class TransferSource(
     /// Players cross to another server only from a region with an in-sync replica: without one, every step of the transfer would wait for the database.
     /// </summary>
     private bool CanReach(OwnedRegion region, string owner) => owner == context.Server || (region.Durability.HasInSyncReplica && context.IsLinked(owner));
-
-    private static bool IsBeyond(OwnedRegion region, Vector3 position, float margin)
-    {
-        var far = region.Id.EdgeMetres + margin;
-        return position.X < -margin || position.Y < -margin || position.Z < -margin || position.X > far || position.Y > far || position.Z > far;
-    }
 }

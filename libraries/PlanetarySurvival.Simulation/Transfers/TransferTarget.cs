@@ -1,9 +1,7 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
@@ -16,8 +14,6 @@ internal sealed class TransferTarget(
     private const double WalkingLoadMax = 0.85;
     private const double TeleportLoadMax = 0.95;
 
-    private readonly List<(TransferId Id, string To)> _answered = [];
-    private readonly List<TransferId> _announced = [];
     private Dictionary<RegionId, uint> _replacedSince = [];
 
     /// <summary>Tells the simulator of each transfer that ends because its entity has come back, without the target's answer.</summary>
@@ -36,21 +32,10 @@ internal sealed class TransferTarget(
     {
         foreach (var (id, outcome) in region.Transfers.Outcomes)
         {
-            if (outcome.IsAnswered || context.Map.Region(id.Source)?.Owner is not { } source)
-                continue;
-
-            if (AnswerIfDurable(region, id, outcome, source))
-                _answered.Add((id, source));
-            else if (!outcome.IsAnnounced && AnnounceIfDurable(region, id, outcome, source))
-                _announced.Add(id);
+            if (!outcome.IsAnswered && context.Map.Region(id.Source)?.Owner is { } source && !AnswerIfDurable(region, id, outcome, source) &&
+                !outcome.IsAnnounced && AnnounceIfDurable(region, id, outcome, source))
+                region.Transfers.Outcomes[id] = outcome with { IsAnnounced = true };
         }
-
-        foreach (var id in _announced)
-            region.Transfers.Outcomes[id] = region.Transfers.Outcomes[id] with { IsAnnounced = true };
-        _announced.Clear();
-        foreach (var (id, source) in _answered)
-            NoteAnswered(region, id, source);
-        _answered.Clear();
     }
 
     private void OnTransferCommit(string from, in TransferCommit commit)
@@ -127,9 +112,7 @@ internal sealed class TransferTarget(
         if (!region.Transfers.Outcomes.TryGetValue(id, out var known))
             return region.Transfers.IsBelowWatermark(id) ? null : region;
 
-        if (AnswerIfDurable(region, id, known, from))
-            NoteAnswered(region, id, from);
-        else
+        if (!AnswerIfDurable(region, id, known, from))
             AnnounceIfDurable(region, id, known, from);
         return null;
     }
@@ -159,21 +142,6 @@ internal sealed class TransferTarget(
     private void Decide(OwnedRegion region, TransferId id, bool arrived, Traveller traveller) =>
         region.Transfers.Decide(id, new TransferDecision(arrived, traveller), context.Tick);
 
-    private void NoteAnswered(OwnedRegion region, TransferId id, string source)
-    {
-        var outcome = region.Transfers.Outcomes[id];
-        if (outcome.IsAnswered)
-            return;
-
-        region.Transfers.Outcomes[id] = outcome with { IsAnswered = true };
-        if (outcome.Decision.Traveller.IsEntity)
-            return;
-
-        // A commit is decided before the tick counter advances, and answered during a tick.
-        var ticks = context.Tick > outcome.DecidedTick ? context.Tick - outcome.DecidedTick - 1 : 0;
-        context.Output.Requests.Add(new TransferTaken(id, outcome.Decision.Traveller.Player, region.Id, source, outcome.Decision.Arrived, ticks));
-    }
-
     private bool AnswerIfDurable(OwnedRegion region, TransferId id, in TransferOutcome outcome, string to)
     {
         if (region.Durability.DurableNumber < outcome.Number)
@@ -194,6 +162,12 @@ internal sealed class TransferTarget(
         }
 
         channel.Send(region, to, new TransferAnswer(id, outcome.Decision));
+        region.Transfers.Outcomes[id] = outcome with { IsAnswered = true };
+
+        // A commit is decided before the tick counter advances, and answered during a tick.
+        var ticks = context.Tick > outcome.DecidedTick ? context.Tick - outcome.DecidedTick - 1 : 0;
+        if (!outcome.IsAnswered && !traveller.IsEntity)
+            context.Output.Requests.Add(new TransferTaken(id, traveller.Player, region.Id, to, arrived, ticks));
         return true;
     }
 
@@ -269,9 +243,7 @@ internal sealed class TransferTarget(
 
         if (!region.Transfers.Outcomes.ContainsKey(id))
             Decide(region, id, arrived: false, traveller);
-        if (AnswerIfDurable(region, id, region.Transfers.Outcomes[id], from))
-            NoteAnswered(region, id, from);
-        else
+        if (!AnswerIfDurable(region, id, region.Transfers.Outcomes[id], from))
             AnnounceIfDurable(region, id, region.Transfers.Outcomes[id], from);
     }
 }

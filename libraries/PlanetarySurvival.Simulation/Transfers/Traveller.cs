@@ -1,11 +1,9 @@
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>Who or what goes from region to region: a player, or an entity of material.</summary>
 /// <param name="Id">Of the player or the body.</param>
 /// <param name="Epoch">A player's epoch k at the source; the target makes it k + 1. An entity has none: 0.</param>
-internal readonly record struct Traveller(ulong Id, ulong Epoch)
+internal readonly record struct Traveller(ulong Id, ulong Epoch) : IWritable
 {
     public static Traveller Of(PlayerId player, ulong epoch) => new(player.Value, epoch);
 
@@ -17,11 +15,7 @@ internal readonly record struct Traveller(ulong Id, ulong Epoch)
 
     public BodyId Entity => new(Id);
 
-    public void Write(ref WireWriter writer)
-    {
-        writer.UInt64(Id);
-        writer.UInt64(Epoch);
-    }
+    public void Write(ref WireWriter writer) => writer.Put(Id).Put(Epoch);
 
     public static Traveller Read(ref WireReader reader) => new(reader.UInt64(), reader.UInt64());
 }
@@ -29,19 +23,9 @@ internal readonly record struct Traveller(ulong Id, ulong Epoch)
 /// <summary>What the log says of a transfer out of a region.</summary>
 internal readonly record struct TransferIntent(Traveller Traveller, RegionId Target) : IWritable
 {
-    public void Write(ref WireWriter writer)
-    {
-        Traveller.Write(ref writer);
-        writer.UInt64(Target.Packed);
-    }
+    public void Write(ref WireWriter writer) => writer.Put(Traveller).Put(Target);
 
-    public static TransferIntent Read(ref WireReader reader)
-    {
-        var traveller = Traveller.Read(ref reader);
-        if (!RegionId.TryUnpack(reader.UInt64(), out var target))
-            reader.Fail();
-        return new TransferIntent(traveller, target);
-    }
+    public static TransferIntent Read(ref WireReader reader) => new(Traveller.Read(ref reader), reader.Region());
 }
 
 /// <summary>What the log says of a transfer into a region.</summary>
@@ -49,11 +33,7 @@ internal readonly record struct TransferIntent(Traveller Traveller, RegionId Tar
 /// <param name="Traveller">Who or what.</param>
 internal readonly record struct TransferDecision(bool Arrived, Traveller Traveller) : IWritable
 {
-    public void Write(ref WireWriter writer)
-    {
-        writer.Byte(Arrived ? (byte)1 : (byte)0);
-        Traveller.Write(ref writer);
-    }
+    public void Write(ref WireWriter writer) => writer.Put(Arrived).Put(Traveller);
 
-    public static TransferDecision Read(ref WireReader reader) => new(reader.Byte() != 0, Traveller.Read(ref reader));
+    public static TransferDecision Read(ref WireReader reader) => new(reader.Bool(), Traveller.Read(ref reader));
 }

@@ -1,9 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.InteropServices;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Visibility;
 
@@ -84,8 +82,7 @@ internal sealed class EntityCopies(TickContext context, OwnedRegions regions, Vi
         if (!context.IsCurrent(region, epoch))
             return;
 
-        if (!_listings.TryGetValue(region, out var listing))
-            _listings.Add(region, listing = new Listing());
+        var listing = _listings.GetOrAdd(region);
         listing.Cover = (isEmpty || listing.Epoch == epoch ? epoch : 0, context.Tick);
         listing.Covered.Clear();
         while (reader.Remaining >= sizeof(ulong) && RegionId.TryUnpack(reader.UInt64(), out var covered))
@@ -127,9 +124,7 @@ internal sealed class EntityCopies(TickContext context, OwnedRegions regions, Vi
 
         var isRenewal = !isAll && reader.Remaining == 0;
 
-        if (!_listings.TryGetValue(region, out var listing))
-            _listings.Add(region, listing = new Listing());
-
+        var listing = _listings.GetOrAdd(region);
         var count = TakeAll(ref reader, region, listing);
         if (isAll)
         {

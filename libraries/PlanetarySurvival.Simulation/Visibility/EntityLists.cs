@@ -1,6 +1,5 @@
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Visibility;
 

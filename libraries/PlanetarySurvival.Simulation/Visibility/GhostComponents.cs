@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 
@@ -56,7 +55,7 @@ internal sealed class GhostComponents(TickContext context)
 
         while (reader.Remaining > 0 && !reader.Failed)
         {
-            var (player, isInGame) = (new PlayerId(reader.UInt64()), reader.Byte() != 0);
+            var (player, isInGame) = (reader.Player(), reader.Bool());
             var components = reader.Bytes(reader.UInt16());
             if (!reader.Failed && components.Length <= ComponentBlock.PlayerBytesMax && ghosts.ContainsKey(player))
                 Set(player, isInGame, components);

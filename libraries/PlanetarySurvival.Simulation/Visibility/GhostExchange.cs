@@ -20,7 +20,6 @@ internal sealed class GhostExchange(TickContext context, OwnedRegions regions, P
     private const uint GhostTicks = 30;
 
     private readonly Dictionary<PlayerId, Ghost> _ghosts = [];
-    private readonly List<PlayerId> _old = [];
     private readonly Dictionary<(string Peer, RegionId Region), GhostList> _told = [];
     private readonly Dictionary<RegionId, GhostList> _heard = [];
     private readonly List<(PlayerId Id, EntityFrame Frame)> _near = [];
@@ -86,8 +85,7 @@ internal sealed class GhostExchange(TickContext context, OwnedRegions regions, P
         if (!context.IsCurrent(region, frame.Epoch))
             return;
 
-        if (!_heard.TryGetValue(region, out var heard))
-            _heard.Add(region, heard = new GhostList());
+        var heard = _heard.GetOrAdd(region);
         if (!heard.TryRead(list))
             return;
 
@@ -115,8 +113,7 @@ internal sealed class GhostExchange(TickContext context, OwnedRegions regions, P
         if (_near.Count == 0)
             return;
 
-        if (!_told.TryGetValue((border.Peer, region.Id), out var told))
-            _told.Add((border.Peer, region.Id), told = new GhostList());
+        var told = _told.GetOrAdd((border.Peer, region.Id));
         if (_list.Length < GhostList.SizeOf(_near.Count))
             _list = new byte[GhostList.SizeOf(2 * _near.Count)];
         var list = _list.AsSpan(0, told.Write(_list, _near));
@@ -127,17 +124,10 @@ internal sealed class GhostExchange(TickContext context, OwnedRegions regions, P
 
     private void RemoveOld()
     {
-        _old.Clear();
         foreach (var ghost in _ghosts.Values)
         {
-            if (context.Tick - ghost.Tick > GhostTicks || players.Shows(ghost.Id))
-                _old.Add(ghost.Id);
-        }
-
-        foreach (var id in _old)
-        {
-            _ghosts.Remove(id);
-            Components.Forget(id);
+            if ((context.Tick - ghost.Tick > GhostTicks || players.Shows(ghost.Id)) && _ghosts.Remove(ghost.Id))
+                Components.Forget(ghost.Id);
         }
     }
 }

@@ -39,9 +39,7 @@ internal sealed class GhostList
     {
         var isWhole = ++_sinceWhole >= TimesPerWhole || !AreSame(players);
         var writer = new WireWriter(buffer);
-        writer.Byte(++_number);
-        writer.Byte(isWhole ? (byte)1 : (byte)0);
-        writer.UInt16((ushort)players.Count);
+        writer.Put(++_number).Put(isWhole).Put((ushort)players.Count);
         if (isWhole)
         {
             _players.Clear();
@@ -73,7 +71,7 @@ internal sealed class GhostList
     public bool TryRead(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        var (number, isWhole, count) = (reader.Byte(), reader.Byte() != 0, reader.UInt16());
+        var (number, isWhole, count) = (reader.Byte(), reader.Bool(), reader.UInt16());
         if (reader.Failed || count > CountMax || (!isWhole && (number != (byte)(_number + 1) || count != _players.Count)))
             return false;
 

@@ -2,7 +2,6 @@ using System.Numerics;
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
 

@@ -7,12 +7,7 @@ internal sealed class StructureGrid
 
     private readonly Dictionary<long, List<KnownStructure>> _cells = [];
 
-    public void Add(KnownStructure structure)
-    {
-        if (!_cells.TryGetValue(Cell(structure.Place), out var there))
-            _cells.Add(Cell(structure.Place), there = []);
-        there.Add(structure);
-    }
+    public void Add(KnownStructure structure) => _cells.GetOrAdd(Cell(structure.Place)).Add(structure);
 
     public void Remove(KnownStructure structure)
     {

@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Visibility;
 

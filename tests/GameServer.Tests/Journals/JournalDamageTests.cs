@@ -241,7 +241,7 @@ public sealed class JournalDamageTests : IDisposable
     {
         var frame = new byte[JournalFormat.FrameHeaderSize + JournalRecord.HeaderSize + entryBytes];
         var entries = Enumerable.Repeat((byte)7, entryBytes).ToArray();
-        new JournalRecord { Region = region, Epoch = epoch, Number = number, Count = 1, BeginsCopy = begins, CompletesCopy = completes, Entries = entries }
+        new JournalRecord(region, epoch, number, 1, beginsCopy: begins, completesCopy: completes, entries)
             .Write(frame.AsSpan(JournalFormat.FrameHeaderSize));
         JournalFormat.Seal(frame);
         return frame;

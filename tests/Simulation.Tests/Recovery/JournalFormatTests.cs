@@ -91,16 +91,8 @@ public class JournalFormatTests
         RegionId region, ulong epoch, ulong number, uint count, byte[] entries, bool begins = false, bool completes = false)
     {
         var frame = new byte[JournalFormat.FrameHeaderSize + JournalRecord.HeaderSize + entries.Length];
-        new JournalRecord
-        {
-            Region = region,
-            Epoch = epoch,
-            Number = number,
-            Count = count,
-            BeginsCopy = begins,
-            CompletesCopy = completes,
-            Entries = entries,
-        }.Write(frame.AsSpan(JournalFormat.FrameHeaderSize));
+        new JournalRecord(region, epoch, number, count, beginsCopy: begins, completesCopy: completes, entries)
+            .Write(frame.AsSpan(JournalFormat.FrameHeaderSize));
         JournalFormat.Seal(frame);
         return frame;
     }

@@ -55,15 +55,8 @@ public class RegionTailTests
         return numbers;
     }
 
-    private static void Add(RegionTail tail, Written written, RegionId region, ulong epoch) => tail.Add(new JournalRecord
-    {
-        Region = region,
-        Epoch = epoch,
-        Number = written.Number,
-        Count = written.Count,
-        BeginsCopy = written.Begins,
-        CompletesCopy = written.Completes,
-    });
+    private static void Add(RegionTail tail, Written written, RegionId region, ulong epoch) =>
+        tail.Add(new JournalRecord(region, epoch, written.Number, written.Count, written.Begins, written.Completes));
 
     private readonly record struct Written(ulong Number, uint Count = 1, bool Begins = false, bool Completes = false);
 }

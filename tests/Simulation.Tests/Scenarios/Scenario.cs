@@ -171,7 +171,7 @@ internal sealed partial class Scenario : Script
 
             // Invariant I2. A server whose tick stood still acts on nothing until its next tick has checked the leases.
             Assert.Distinct(Servers.Values.Where(server => server is { IsRunning: true, HasSkippedTick: false })
-                .SelectMany(server => server.Simulation.Authorities()).Select(held => held.Player));
+                .SelectMany(server => server.Simulation.Authorities()));
         }
     }
 

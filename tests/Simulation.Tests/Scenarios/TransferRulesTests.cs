@@ -36,7 +36,7 @@ public sealed class TransferRulesTests
     }
 
     private string? Holder => _mesh.Servers.Values
-        .FirstOrDefault(node => node.IsAlive && node.Simulation.Authorities().Any(held => held.Player == _client.Id))?.Name;
+        .FirstOrDefault(node => node.IsAlive && node.Simulation.Authorities().Contains(_client.Id))?.Name;
 
     private string? Leaving => _mesh.Acting().SelectMany(owned => owned.Region.Transfers.Outgoing.Values)
         .Select(transfer => _mesh.Regions.First(view => view.Region.Overlaps(transfer.Target)).Owner).FirstOrDefault(owner => owner != Holder);
@@ -99,7 +99,7 @@ public sealed class TransferRulesTests
         _mesh.Servers[_target].Simulation.PeerMessage(_source, _mesh.Servers[_source].Incarnation, commit);
         _mesh.Run(10);
 
-        Assert.DoesNotContain(_mesh.Servers[_target].Simulation.Authorities(), held => held.Player == _client.Id);
+        Assert.DoesNotContain(_client.Id, _mesh.Servers[_target].Simulation.Authorities());
 
         _held.Clear();
         ArrivesAndGoesOn();

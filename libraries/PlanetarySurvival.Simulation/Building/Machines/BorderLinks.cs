@@ -3,7 +3,6 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Building;
 
@@ -131,9 +130,6 @@ internal sealed class BorderLinks(TickContext context, KnownStructures structure
             underWay += (transfer.Payload as TransferPayload.Parcel)?.Structure == destination.Id ? 1 : 0;
 
         return underWay < ParcelsMax && !region.Lifecycle.IsQuiescing && region.Entities.RoomInTransit > 0 &&
-            context.Map.RegionAt(destination.Place) is { Open: true, Owner: { } owner } target && target.Region != region.Id &&
-            context.IsLinked(owner)
-            ? target
-            : null;
+            context.Map.RegionAt(destination.Place) is var target && context.Reaches(target) && target.Region != region.Id ? target : null;
     }
 }

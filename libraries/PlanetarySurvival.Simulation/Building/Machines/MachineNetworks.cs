@@ -2,7 +2,6 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Automation;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.Building;

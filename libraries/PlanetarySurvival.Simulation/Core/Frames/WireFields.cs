@@ -29,6 +29,12 @@ internal static class WireFields
         return ref writer;
     }
 
+    public static ref WireWriter Put(this ref WireWriter writer, ushort value)
+    {
+        writer.UInt16(value);
+        return ref writer;
+    }
+
     public static ref WireWriter Put(this ref WireWriter writer, uint value)
     {
         writer.UInt32(value);

@@ -1,5 +1,3 @@
-using PlanetarySurvival.Game;
-
 namespace PlanetarySurvival.Simulation.Core;
 
 /// <summary>What holds for the builds of all game servers together, as the leader has last told it (rule G7).</summary>

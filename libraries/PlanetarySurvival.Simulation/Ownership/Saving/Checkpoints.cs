@@ -5,7 +5,6 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Ownership;
 
@@ -114,12 +113,9 @@ internal static class Checkpoints
         if (!region.Entities.TryGet(id, out var entity))
             return new EntitySave(id.Value, null, default);
 
-        var state = entity.SizeBound() <= 2048 ? stackalloc byte[entity.SizeBound()] : new byte[entity.SizeBound()];
-        var writer = new WireWriter(state);
-        entity.Write(ref writer);
         var cell = region.Bodiless.Timers.Find(id) is { } timer
             ? timer.SavedCell = CellOf(region, timer)
             : region.Id.PartAt(entity.Body.Place, RegionId.LevelMax);
-        return new EntitySave(id.Value, state[..writer.Length].ToArray(), cell) { DroppedBy = entity.DroppedBy };
+        return new EntitySave(id.Value, entity.ToBytes(), cell) { DroppedBy = entity.DroppedBy };
     }
 }

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Players;
 

@@ -1,5 +1,4 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Players;
 

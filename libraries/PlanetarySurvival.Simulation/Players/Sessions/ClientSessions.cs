@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulation.Players;

@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>
@@ -8,9 +6,6 @@ namespace PlanetarySurvival.Simulation.Regions;
 /// </summary>
 internal sealed class UnsavedParts
 {
-    private readonly List<ChunkId> _savedChunks = [];
-    private readonly List<BodyId> _savedEntities = [];
-
     public Dictionary<ChunkId, ulong> Chunks { get; } = [];
 
     public Dictionary<BodyId, ulong> Entities { get; } = [];
@@ -64,13 +59,13 @@ internal sealed class UnsavedParts
         foreach (var (chunk, changed) in Chunks)
         {
             if (changed <= number)
-                _savedChunks.Add(chunk);
+                Chunks.Remove(chunk);
         }
 
         foreach (var (entity, changed) in Entities)
         {
             if (changed <= number)
-                _savedEntities.Add(entity);
+                Entities.Remove(entity);
         }
 
         foreach (var (region, need) in Needs)
@@ -78,12 +73,5 @@ internal sealed class UnsavedParts
             if (need.Number <= number)
                 Needs.Remove(region);
         }
-
-        foreach (var chunk in _savedChunks)
-            Chunks.Remove(chunk);
-        foreach (var entity in _savedEntities)
-            Entities.Remove(entity);
-        _savedChunks.Clear();
-        _savedEntities.Clear();
     }
 }

@@ -9,63 +9,47 @@ namespace PlanetarySurvival.Simulation.Regions;
 ///     17     8  Number  of the last entry
 ///     25     4  Count   entries that follow, each a LogEntryKind and its fields
 /// </code></remarks>
-internal readonly ref struct JournalRecord
+internal readonly ref struct JournalRecord(
+    RegionId region, ulong epoch, ulong number, uint count, bool beginsCopy, bool completesCopy, ReadOnlySpan<byte> entries = default)
 {
     public const int HeaderSize = 29;
 
     private const byte BeginsFlag = 1;
     private const byte CompletesFlag = 2;
 
-    public required RegionId Region { get; init; }
+    public RegionId Region { get; } = region;
 
-    public required ulong Epoch { get; init; }
+    public ulong Epoch { get; } = epoch;
 
-    public required ulong Number { get; init; }
+    public ulong Number { get; } = number;
 
-    public required uint Count { get; init; }
+    public uint Count { get; } = count;
 
     /// <summary>With this record a copy of everything begins, on top of nothing.</summary>
-    public required bool BeginsCopy { get; init; }
+    public bool BeginsCopy { get; } = beginsCopy;
 
     /// <summary>With this record a copy that was begun is complete.</summary>
-    public required bool CompletesCopy { get; init; }
+    public bool CompletesCopy { get; } = completesCopy;
 
-    public ReadOnlySpan<byte> Entries { get; init; }
+    public ReadOnlySpan<byte> Entries { get; } = entries;
 
     /// <summary>Writes it all; returns the bytes used.</summary>
     public int Write(Span<byte> buffer)
     {
         var writer = new WireWriter(buffer);
         writer.Byte((byte)((BeginsCopy ? BeginsFlag : 0) | (CompletesCopy ? CompletesFlag : 0)));
-        writer.UInt64(Region.Packed);
-        writer.UInt64(Epoch);
-        writer.UInt64(Number);
-        writer.UInt32(Count);
-        writer.Bytes(Entries);
+        writer.Put(Region).Put(Epoch).Put(Number).Put(Count).Bytes(Entries);
         return writer.Length;
     }
 
     /// <summary>False if it is none. The entries are not looked into.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out JournalRecord record)
     {
-        record = default;
         var reader = new WireReader(bytes);
         var flags = reader.Byte();
-        var isRegion = RegionId.TryUnpack(reader.UInt64(), out var region);
-        var (epoch, number, count) = (reader.UInt64(), reader.UInt64(), reader.UInt32());
-        if (reader.Failed || !isRegion || flags > (BeginsFlag | CompletesFlag) || count > number)
-            return false;
-
-        record = new JournalRecord
-        {
-            Region = region,
-            Epoch = epoch,
-            Number = number,
-            Count = count,
-            BeginsCopy = (flags & BeginsFlag) != 0,
-            CompletesCopy = (flags & CompletesFlag) != 0,
-            Entries = reader.Bytes(reader.Remaining),
-        };
-        return true;
+        record = new JournalRecord(
+            reader.Region(), reader.UInt64(), reader.UInt64(), reader.UInt32(), (flags & BeginsFlag) != 0, (flags & CompletesFlag) != 0,
+            reader.Bytes(reader.Remaining));
+        return !reader.Failed && flags <= (BeginsFlag | CompletesFlag) && record.Count <= record.Number;
     }
 }

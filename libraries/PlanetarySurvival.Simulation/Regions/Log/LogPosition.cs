@@ -10,19 +10,9 @@ public readonly record struct LogPosition(RegionId Region, ulong Epoch, ulong Nu
     public bool Includes(in LogPosition entry) =>
         Epoch > entry.Epoch ? Region.Overlaps(entry.Region) : Region == entry.Region && Epoch == entry.Epoch && Number >= entry.Number;
 
-    public void Write(ref WireWriter writer)
-    {
-        writer.UInt64(Region.Packed);
-        writer.UInt64(Epoch);
-        writer.UInt64(Number);
-    }
+    public void Write(ref WireWriter writer) => writer.Put(Region).Put(Epoch).Put(Number);
 
-    public static LogPosition Read(ref WireReader reader)
-    {
-        if (!RegionId.TryUnpack(reader.UInt64(), out var region))
-            reader.Fail();
-        return new LogPosition(region, reader.UInt64(), reader.UInt64());
-    }
+    public static LogPosition Read(ref WireReader reader) => new(reader.Region(), reader.UInt64(), reader.UInt64());
 
     /// <summary><c>region@epoch:number</c>.</summary>
     public override string ToString() => $"{Region}@{Epoch}:{Number}";

@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Bodies;
-
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>
@@ -286,16 +284,8 @@ internal sealed class RegionLog
     {
         if (completes)
             _journalFrom ??= ResetNumber;
-        output.CommitJournal(new JournalRecord
-        {
-            Region = region.Id,
-            Epoch = region.Epoch,
-            Number = Number,
-            Count = (uint)_pendingCount,
-            BeginsCopy = begins,
-            CompletesCopy = completes,
-            Entries = _pending.AsSpan(0, _pendingLength),
-        }.Write(output.Reserve(JournalRecord.HeaderSize + _pendingLength)));
+        var record = new JournalRecord(region.Id, region.Epoch, Number, (uint)_pendingCount, begins, completes, _pending.AsSpan(0, _pendingLength));
+        output.CommitJournal(record.Write(output.Reserve(JournalRecord.HeaderSize + _pendingLength)));
     }
 }
 

@@ -76,8 +76,7 @@ internal static class JournalFormat
     {
         // To a build that knows no markers, each is a complete copy that supersedes the one before, so its retention still deletes old files.
         var frame = new byte[CommitMarkerSize];
-        new JournalRecord { Region = new RegionId(0, 0, 0, 0), Epoch = 0, Number = (ulong)firstFile, Count = 0, BeginsCopy = true, CompletesCopy = true }
-            .Write(frame.AsSpan(FrameHeaderSize));
+        new JournalRecord(new RegionId(0, 0, 0, 0), 0, (ulong)firstFile, 0, beginsCopy: true, completesCopy: true).Write(frame.AsSpan(FrameHeaderSize));
         Seal(frame);
         return frame;
     }

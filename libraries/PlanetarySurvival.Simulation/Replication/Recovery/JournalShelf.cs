@@ -28,9 +28,7 @@ internal sealed class JournalShelf
         Add(file);
         var key = (record.Region, record.Epoch);
         _files[file].Add(key);
-        if (!_streams.TryGetValue(key, out var stream))
-            _streams.Add(key, stream = new Stream());
-
+        var stream = _streams.GetOrAdd(key);
         // As RegionTail reads it.
         if (record.BeginsCopy)
             stream.GrowsSince = file;
@@ -49,13 +47,8 @@ internal sealed class JournalShelf
     /// <param name="isSettled">Whether the rows of a region say that its log at an epoch is needed no more.</param>
     public List<long> TakeUnneeded(Func<RegionId, ulong, bool> isSettled)
     {
-        var unneeded = new List<long>();
-        foreach (var (file, keys) in Removable)
-        {
-            if (!keys.Any(key => IsNeededFor(file, key) && !isSettled(key.Region, key.Epoch)))
-                unneeded.Add(file);
-        }
-
+        var unneeded = Removable.Where(file => file.Value.All(key => !IsNeededFor(file.Key, key) || isSettled(key.Region, key.Epoch)))
+            .Select(file => file.Key).ToList();
         foreach (var file in unneeded)
             _files.Remove(file);
         foreach (var key in _streams.Keys.Where(key => !_files.Values.Any(keys => keys.Contains(key))).ToArray())

@@ -2,7 +2,6 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -166,7 +165,7 @@ internal sealed class MessageRoutes(TickContext context, OwnedRegions regions, S
 
     private bool Transfer(OwnedRegion region, PendingMessage pending, RegionView? target, WorldPosition? place)
     {
-        if (target is not { Open: true, Owner: { } owner } || target.Region == region.Id || !context.IsLinked(owner))
+        if (!context.Reaches(target) || target.Region == region.Id)
             return false;
 
         region.Transfers.Queue(pending.Id, target.Region, new TransferPayload.Message(place));

@@ -1,12 +1,10 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Edits;
 
 namespace PlanetarySurvival.Simulation.Rules;

@@ -1,10 +1,8 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;

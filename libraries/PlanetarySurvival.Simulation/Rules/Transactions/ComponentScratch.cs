@@ -1,5 +1,3 @@
-using PlanetarySurvival.Game;
-
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>The components that a handler has opened, decoded at fixed addresses so that references to them stay valid.</summary>

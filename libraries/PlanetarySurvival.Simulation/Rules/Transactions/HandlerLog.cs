@@ -1,5 +1,4 @@
 using System.Text;
-using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Rules;
 

@@ -1,5 +1,3 @@
-using PlanetarySurvival.Game;
-
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>

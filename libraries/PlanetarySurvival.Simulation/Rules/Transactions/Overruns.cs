@@ -1,5 +1,3 @@
-using PlanetarySurvival.Game;
-
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>An endless handler costs its whole budget each time. This keeps a thousand such runs from adding up to a hung tick.</summary>

@@ -1,7 +1,5 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Queries;
 
 namespace PlanetarySurvival.Simulation.Rules;

@@ -1,9 +1,7 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
 

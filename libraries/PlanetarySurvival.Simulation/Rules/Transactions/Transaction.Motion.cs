@@ -1,5 +1,4 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.Players;

@@ -1,8 +1,7 @@
 using System.Numerics;
-using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Snapshots;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Space;
 
@@ -108,9 +107,7 @@ internal sealed partial class Transaction
     public override WorldPosition? GroundAround(double metres)
     {
         CountRange(metres);
-        var frame = new SurfaceFrame(DoubleVector.From(_self.Place));
-        var (sine, cosine) = Angle.SineCosine((ushort)Random(ushort.MaxValue + 1));
-        var place = WorldPosition.From(_self.Place, ((frame.Forward * cosine + frame.Right * sine) * metres).ToSingle());
+        var place = OpenGround.Beside(_self.Place, Random(ushort.MaxValue + 1), metres);
         return GroundQueries.TryFloor(terrain.Field, place, GroundSearchMetres, out var floor) && floor.MetresFromCentre > context.Planet.WaterMetres &&
             floor.DistanceMetres(_self.Place) <= RangeMetresMax && !solids.IsOccupied(floor) ? floor : null;
     }

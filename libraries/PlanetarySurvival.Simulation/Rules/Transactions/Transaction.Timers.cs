@@ -1,9 +1,7 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Transfers;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 

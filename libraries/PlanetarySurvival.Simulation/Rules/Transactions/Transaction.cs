@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Building;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
@@ -6,7 +5,6 @@ using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
-using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;

@@ -1,6 +1,4 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Messaging;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 

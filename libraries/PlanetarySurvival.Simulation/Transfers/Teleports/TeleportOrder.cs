@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Players;
 
 namespace PlanetarySurvival.Simulation.Transfers;

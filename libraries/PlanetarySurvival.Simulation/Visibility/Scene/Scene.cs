@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Visibility;
 

@@ -1,10 +1,8 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Visibility;
 
