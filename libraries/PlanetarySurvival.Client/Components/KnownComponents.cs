@@ -1,4 +1,3 @@
-using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;

@@ -9,7 +9,7 @@ public static partial class LayerRules
     // In these projects each folder is a namespace, and the files at the root form no cycle either.
     private static readonly string[] LayeredProjects = ["PlanetarySurvival.Simulation", "GameServer", "MeshCoordinator", "Gateway"];
 
-    private static readonly string[] UncheckedProjects = ["tests", "samples", "PlanetarySurvival.Client"];
+    private static readonly string[] UncheckedProjects = ["tests", "samples"];
 
     // History, diagnostics, checks at start, and polls that write nothing of the world.
     private static readonly string[] NeedNoIsolation =
@@ -83,7 +83,7 @@ public static partial class LayerRules
         var types = Names(TopLevelType());
         return new Regex(project.Where(file => Declares(file, space)).SequenceEqual(node)
             ? $@"\b{Regex.Escape(space)}\b|\b{node.Key}\.(?:{types})\b"
-            : $@"(?:(?<![\w.])|\b(?:{Names(NamespaceEnd())})\.)(?:{types})\b(?! = | {{ get)|\.(?:{Names(ExtensionMethod())})[(<]");
+            : $@"(?:(?<![\w.]|\bu?long |\w\? )|\b(?:{Names(NamespaceEnd())})\.)(?:{types})\b(?! = | {{ get)|\.(?:{Names(ExtensionMethod())})[(<]");
 
         string Names(Regex declaration) => string.Join('|', NamesIn(node, declaration).Distinct().Append("(?!)"));
     }

@@ -3,7 +3,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Movement;
 
-namespace PlanetarySurvival.Client.Prediction;
+namespace PlanetarySurvival.Client.Components;
 
 /// <summary>The movement factors that the game has given the player, by generation, and its push; see <see cref="Mobility"/>.</summary>
 internal sealed class KnownMovement
