@@ -12,6 +12,7 @@ internal sealed class PlayerLink(WholeMesh mesh, string player, int seed)
 
     private readonly LinkDirection _up = new(Usual, isUp: true, seed);
     private readonly LinkDirection _down = new(Usual, isUp: false, seed);
+    private long _silentUntil;
 
     public NetworkConditions Conditions { set => _up.Conditions = _down.Conditions = value; }
 
@@ -26,7 +27,15 @@ internal sealed class PlayerLink(WholeMesh mesh, string player, int seed)
     /// <summary>The same for a server's message to the player.</summary>
     public long? ArrivalFrom(string server, int bytes) => mesh.Network.IsCut(server, player) ? null : Send(_down, bytes);
 
-    public void Stall(bool isUp, long microseconds) => (isUp ? _up : _down).Stall(Now, TimeSpan.FromMicroseconds(microseconds));
+    public void Stall(bool isUp, long microseconds)
+    {
+        (isUp ? _up : _down).Stall(Now, TimeSpan.FromMicroseconds(microseconds));
+        if (isUp)
+            _silentUntil = Math.Max(_silentUntil, mesh.Time.Now) + microseconds;
+    }
+
+    /// <summary>Whether the client's keep-alives reach a server now.</summary>
+    public bool IsHeardBy(string server) => mesh.Time.Now >= _silentUntil && !mesh.Network.IsCut(player, server);
 
     private long? Send(LinkDirection direction, int bytes)
     {

@@ -129,7 +129,7 @@ internal sealed class PlayerPath(
             return;
 
         _measuredAt = _time.Now;
-        _heardAt = mesh.Network.IsCut(player.Name, Server) ? _heardAt : _time.Now;
+        _heardAt = player.Link.IsHeardBy(Server) ? _time.Now : _heardAt;
         if (_time.Now - _heardAt > SilenceMax)
         {
             IsOver = true;
