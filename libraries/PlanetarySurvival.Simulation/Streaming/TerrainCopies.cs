@@ -11,6 +11,9 @@ internal sealed class TerrainCopies(TickContext context, OwnedRegions regions, T
 {
     /// <summary>The regions whose owners have listed their edited chunks, each with the listed chunks that are not here.</summary>
     private readonly Dictionary<RegionId, (ulong Epoch, ChunkSet Missing)> _listed = [];
+
+    /// <summary>The regions whose frames came ahead of the map, while this server still held their space, each with its new owner.</summary>
+    private readonly Dictionary<RegionId, string> _early = [];
     private RegionId[] _owned = [];
 
     public bool IsAnyMissing
@@ -57,6 +60,13 @@ internal sealed class TerrainCopies(TickContext context, OwnedRegions regions, T
         _owned = [.. regions.Select(region => region.Id)];
         if (hasLostRegion)
             ForgetFarChunks();
+
+        foreach (var (region, owner) in _early)
+        {
+            // A new link begins with the list anyway.
+            if (!Holds(region) && _early.Remove(region) && context.Peers.ContainsKey(owner))
+                context.Output.Send(owner, new ChunkListWanted(region), Deadline.None);
+        }
     }
 
     /// <summary>Drops a copy from memory. <see cref="Fetch"/> gets it again.</summary>
@@ -79,14 +89,35 @@ internal sealed class TerrainCopies(TickContext context, OwnedRegions regions, T
         context.Output.Send(owner, new ChunkGroupWanted(view.Region, view.Epoch, missing), Deadline.None);
     }
 
-    private bool IsNeighbour(RegionId region, ulong epoch) => context.IsCurrent(region, epoch) && regions.Of(region) is null;
+    // A later owner's edits must not mix with the state of a region that is still here: that state may become its replica.
+    private bool TryAccept(string from, RegionId region, ulong epoch)
+    {
+        if (!context.IsCurrent(region, epoch))
+            return false;
+        if (!Holds(region))
+            return true;
+
+        _early[region] = from;
+        return false;
+    }
+
+    private bool Holds(RegionId space)
+    {
+        foreach (var region in _owned)
+        {
+            if (region.Overlaps(space))
+                return true;
+        }
+
+        return false;
+    }
 
     private ChunkSet? MissingIn(RegionView view) => _listed.TryGetValue(view.Region, out var list) && list.Epoch == view.Epoch ? list.Missing : null;
 
     private void OnChunkCopy(string from, in ChunkCopy copy, ReadOnlySpan<byte> delta)
     {
         var (region, epoch, chunk, stamp, isChange, before) = copy;
-        if (!IsNeighbour(region, epoch) || chunk.Region(region.Level) != region)
+        if (!TryAccept(from, region, epoch) || chunk.Region(region.Level) != region)
             return;
 
         var missing = _listed.GetValueOrDefault(region).Missing;
@@ -105,7 +136,7 @@ internal sealed class TerrainCopies(TickContext context, OwnedRegions regions, T
     private void OnChunkList(string from, in ChunkList list, ReadOnlySpan<byte> chunks)
     {
         var (region, epoch, count) = list;
-        if (!IsNeighbour(region, epoch))
+        if (!TryAccept(from, region, epoch))
             return;
 
         var reader = new WireReader(chunks);

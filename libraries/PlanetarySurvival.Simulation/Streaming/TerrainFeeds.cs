@@ -33,6 +33,7 @@ internal sealed class TerrainFeeds(TickContext context, OwnedRegions regions, Te
     {
         frames.On<ChunkWanted>((from, in frame) => OnWanted(from, new(frame.Region, frame.Epoch, ChunkGroup.Of(frame.Chunk))));
         frames.On<ChunkGroupWanted>(OnWanted);
+        frames.On<ChunkListWanted>((from, in frame) => _feeds.GetValueOrDefault((from, regions.Of(frame.Region)!))?.Restart());
     }
 
     /// <summary>Starts a feed for each new neighbour.</summary>

@@ -27,6 +27,16 @@ internal readonly record struct ChunkCopy(RegionId Region, ulong Epoch, ChunkId 
     public void Write(ref WireWriter writer) => writer.Put(Region).Put(Epoch).Put(Chunk).Put(Stamp).Put(IsChange).Put(Before);
 }
 
+/// <summary>The sender could not take a region's <see cref="ChunkList"/> or chunks, and asks for all of them again.</summary>
+internal readonly record struct ChunkListWanted(RegionId Region) : IPeerFrame<ChunkListWanted>
+{
+    public static byte Kind => 41;
+
+    public static ChunkListWanted Read(ref WireReader reader) => new(reader.Region());
+
+    public void Write(ref WireWriter writer) => writer.Put(Region);
+}
+
 /// <summary>The sender asks a region's owner for the edits of a chunk.</summary>
 internal readonly record struct ChunkWanted(RegionId Region, ulong Epoch, ChunkId Chunk) : IPeerFrame<ChunkWanted>
 {

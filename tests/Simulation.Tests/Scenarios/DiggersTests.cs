@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Streaming;
@@ -85,6 +86,41 @@ public class DiggersTests
             foreach (var (client, chunks) in known)
                 Assert.All(chunks, chunk => Assert.True(client.Ground.StampOf(chunk) != 0, $"{mesh.At}: {client.Id} sees {chunk} as if nobody had dug there"));
         }
+    }
+
+    /// <summary>An owner lists its edited chunks once. The region's former owner may get that list before the map that ends its ownership.</summary>
+    [Fact]
+    public void Clients_get_a_neighbours_edits_although_its_list_has_overtaken_the_map()
+    {
+        var mesh = new Scenario(servers: 3, seed: 12);
+        var clients = Enumerable.Range(1, 8).Select(i => Digger(mesh, (ulong)i)).ToArray();
+        var watchers = Enumerable.Range(91, 8).Select(i => mesh.Join((ulong)i)).ToArray();
+        Array.ForEach(watchers, watcher => watcher.Behaviour = _ => default);
+        mesh.Run(90 * 5);
+        var region = mesh.Regions.Single(view => view.Region == new RegionId(0, 0, 4, -1));
+        var list = PeerFrames.ToBytes(new ChunkList(region.Region, region.Epoch + 1, Count: 0));
+        var (former, next, requests) = (mesh.Servers[region.Owner!], mesh.Servers[region.Replica!], new List<byte[]>());
+
+        // The list comes early instead of in its place, and any request for another one follows it.
+        former.Simulation.PeerMessage(next.Name, next.Incarnation, list);
+        mesh.Carries = (_, to, frame) =>
+        {
+            if (frame[0] == ChunkListWanted.Kind)
+                requests.Add(frame);
+            return frame[0] != ChunkListWanted.Kind && (to != former.Name || !frame.AsSpan().StartsWith(list.AsSpan(..^4)));
+        };
+        mesh.Move(region.Region);
+        mesh.Run(90 * 3);
+        mesh.Carries = (_, _, _) => true;
+        requests.ForEach(request => next.Simulation.PeerMessage(former.Name, former.Incarnation, request));
+        mesh.Run(90 * 12);
+        Settle(mesh, [.. clients, .. watchers]);
+
+        Assert.Equal(next.Name, mesh.RegionAt(region.Region.Origin)!.Owner);
+        var neighbour = watchers.First(watcher => watcher.Server!.Name == region.Owner);
+        var edits = Ground(mesh).Where(edit => edit.Key.Region() == region.Region && edit.Key.Origin.DistanceMetres(neighbour.Place) < 70).ToArray();
+        Assert.NotEmpty(edits);
+        Assert.All(edits, edit => Assert.Equal(edit.Value, neighbour.Ground.StampOf(edit.Key)));
     }
 
     [Fact]
