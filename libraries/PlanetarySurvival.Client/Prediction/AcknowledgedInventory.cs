@@ -27,6 +27,13 @@ internal sealed class AcknowledgedInventory(InputRing inputs, PredictedPlayer pr
         if (_lawful.Count == 0 || _safeAtRestart is not null)
             return;
 
+        // All that this client has seen may come from an earlier client's inputs that were not safe yet.
+        if (_lawful[0].Applied > inputs.Promised)
+        {
+            _lawful.Clear();
+            return;
+        }
+
         // The row may be newer than the last snapshot. What an action then gave or took is known only to the server that is gone.
         for (var sequence = inputs.Safe + 1; sequence <= inputs.Made; sequence++)
         {
@@ -57,7 +64,7 @@ internal sealed class AcknowledgedInventory(InputRing inputs, PredictedPlayer pr
             _lawful.RemoveAt(_lawful.Count - 1);
         if (_lawful.Count == 0 || _lawful[^1].Inventory != snapshot.Inventory)
             _lawful.Add((snapshot.AppliedInput, snapshot.Inventory));
-        while (_lawful.Count > ChangesMax || (_lawful.Count > 1 && _lawful[1].Applied <= inputs.Safe))
+        while (_lawful.Count > ChangesMax || (_lawful.Count > 1 && _lawful[1].Applied <= inputs.Promised))
             _lawful.RemoveAt(0);
     }
 

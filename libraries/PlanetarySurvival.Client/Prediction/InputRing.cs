@@ -22,9 +22,6 @@ internal sealed class InputRing
     // Made with the first action, which load generators never have.
     private ActionContext[]? _contexts;
 
-    // The last input that a server has called safe. Safe can be higher: it covers an earlier client's inputs, which cannot be sent again.
-    private uint _promised;
-
     /// <summary>Sequence of the newest input; 0 before the first.</summary>
     public uint Made { get; private set; }
 
@@ -39,6 +36,9 @@ internal sealed class InputRing
 
     /// <summary>Sequence of the last input that survives the loss of any one process; never falls.</summary>
     public uint Safe { get; private set; }
+
+    /// <summary>The last input that a server has called safe. <see cref="Safe"/> also covers an earlier client's, which cannot be sent again.</summary>
+    public uint Promised { get; private set; }
 
     /// <summary>Added to a sequence it gives the number of inputs that this ring ever took up to it, however often numbering began anew.</summary>
     public long CountOffset { get; private set; }
@@ -85,8 +85,8 @@ internal sealed class InputRing
         if (applied > Made)
             BeginAfter(applied);
 
-        _promised = Math.Max(_promised, Math.Min(safe, applied));
-        Safe = Math.Max(Safe, _promised);
+        Promised = Math.Max(Promised, Math.Min(safe, applied));
+        Safe = Math.Max(Safe, Promised);
         Applied = applied;
     }
 
@@ -98,8 +98,8 @@ internal sealed class InputRing
     public void Resume(uint applied)
     {
         // The database row has no input number, so 0 says nothing of its age: AcknowledgedInventory judges it.
-        if (applied < _promised && applied > 0)
-            SafeBroken += _promised - applied;
+        if (applied < Promised && applied > 0)
+            SafeBroken += Promised - applied;
 
         if (applied == 0 ? Safe > 0 || Made > BacklogAtLoginMax : applied < Safe && applied + 1 < Oldest)
         {
@@ -137,7 +137,7 @@ internal sealed class InputRing
     private void BeginAfter(uint applied)
     {
         CountOffset += (long)Made - applied;
-        _promised = Math.Min(_promised, applied);
+        Promised = Math.Min(Promised, applied);
         Made = Applied = Safe = applied;
         Oldest = applied + 1;
     }

@@ -74,6 +74,28 @@ public sealed class TakeOverTests
     }
 
     [Fact]
+    public async Task A_new_client_does_not_take_the_unsafe_inventory_of_the_client_before_for_acknowledged()
+    {
+        using var stage = new Stage();
+        var server = stage.Server("game-server-0");
+        var player = TestGameServer.AtSpawn(Stage.Player);
+        player.Applied = 100;
+        player.Safe = 90;
+        player.Inventory[0] = 2;
+        server.Begin = player.Copy;
+        server.MakesSafe = false;
+        await stage.PlayAsync(server);
+        stage.Run(10);
+
+        var row = new TestPlayer { Region = player.Region, Body = player.Body, PlayerEpoch = player.PlayerEpoch + 1 };
+        row.Inventory[0] = 1;
+        server.TakeOver(row);
+        stage.RunUntil(() => stage.Client.Inventory[0] == 1, stepping: false);
+
+        Assert.Equal(0, stage.Client.Statistics.InputsSafeBroken);
+    }
+
+    [Fact]
     public async Task A_new_client_goes_on_when_its_server_recovers_the_region_without_the_last_inputs_of_the_client_before()
     {
         using var stage = new Stage();
