@@ -41,14 +41,14 @@ internal sealed class Rehearsal
     {
         _planet = planet;
         var game = new GameDefinition(new EmptyGame());
+        var terrain = new TerrainOptions { RadiusMetres = 2, ChunksMax = 64 };
         _servers = [Server("rehearsal-a"), Server("rehearsal-b")];
 
         // The spawn places surround the pole, where four regions meet.
         var spawns = Enumerable.Range(1, Walkers).Select(walker => RegionId.At(planet.SpawnPlace(new PlayerId((ulong)walker))));
         _regions = [.. spawns.Distinct().Select((region, i) => Assign(region, epoch: 1, _servers[i % 2]))];
 
-        Host Server(string name) => new(
-            this, new(name, Guid.NewGuid(), planet, new SimulationOptions(), new TerrainOptions { RadiusMetres = 2, ChunksMax = 64 }, game));
+        Host Server(string name) => new(this, new(name, Guid.NewGuid(), planet, new SimulationOptions(), terrain, game));
     }
 
     public IEnumerable<SimulationStatus> Statuses => _servers.Select(server => server.Simulation.Status);

@@ -170,7 +170,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
             _machine);
 
         _voters = new VoterFile(Path.Combine(folder, "voters"), _members);
-        (_membership, _beat) = (entry.Membership, entry.Beat);
+        _membership = entry.Membership;
+        _beat = entry.Beat;
 
         // A standby knows the voters as well, though it is none of them: it may be asked for its vote before it hears that it has one.
         if (entry.Beat == 0)

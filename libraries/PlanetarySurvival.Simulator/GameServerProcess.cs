@@ -215,7 +215,8 @@ internal sealed partial class GameServerProcess : Process
         if (_mesh.Lacks(Rule.HandOverIsConfirmed))
             _simulation.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
         _mesh.Ledger.Check(this);
-        var (regions, players) = (_simulation.Regions.ToArray(), _simulation.Players.All.ToArray());
+        var regions = _simulation.Regions.ToArray();
+        var players = _simulation.Players.All.ToArray();
         var allocated = GC.GetAllocatedBytesForCurrentThread();
         if (!TryStep(now))
             return;

@@ -108,7 +108,8 @@ internal sealed class PlayerPath(
     /// <summary>A tick's message leaves the server, with a receipt for the client's packets.</summary>
     public void ToClient(byte[] message, Delivery delivery)
     {
-        var (leftAt, receipt) = (_time.Now, _packetsArrived);
+        var leftAt = _time.Now;
+        var receipt = _packetsArrived;
         _snapshots.SentToClient(message, delivery, leftAt);
         ToClient(delivery, message.Length, () =>
         {

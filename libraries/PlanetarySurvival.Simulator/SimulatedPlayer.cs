@@ -209,7 +209,8 @@ internal class SimulatedPlayer : IClientObserver
     // Every third player speaks plain protocol 5. So do those of a directed test, which also retry sooner, because it times the servers.
     private GameClient NewClient()
     {
-        var (usual, soon) = (new GameClientOptions(), TimeSpan.FromMicroseconds(ConnectAgainAfter));
+        var usual = new GameClientOptions();
+        var soon = TimeSpan.FromMicroseconds(ConnectAgainAfter);
         var options = new GameClientOptions
         {
             Game = Bot is null ? null : _mesh.Game!.Game,

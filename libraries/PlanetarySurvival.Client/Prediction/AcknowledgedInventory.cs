@@ -28,7 +28,7 @@ internal sealed class AcknowledgedInventory(InputRing inputs, PredictedPlayer pr
             return;
 
         // All that this client has seen may come from an earlier client's inputs that were not safe yet.
-        if (_lawful[0].Applied > inputs.Promised)
+        if (_lawful[0].Applied > inputs.AcknowledgedSafe)
         {
             _lawful.Clear();
             return;
@@ -64,7 +64,7 @@ internal sealed class AcknowledgedInventory(InputRing inputs, PredictedPlayer pr
             _lawful.RemoveAt(_lawful.Count - 1);
         if (_lawful.Count == 0 || _lawful[^1].Inventory != snapshot.Inventory)
             _lawful.Add((snapshot.AppliedInput, snapshot.Inventory));
-        while (_lawful.Count > ChangesMax || (_lawful.Count > 1 && _lawful[1].Applied <= inputs.Promised))
+        while (_lawful.Count > ChangesMax || (_lawful.Count > 1 && _lawful[1].Applied <= inputs.AcknowledgedSafe))
             _lawful.RemoveAt(0);
     }
 

@@ -37,8 +37,8 @@ internal sealed class InputRing
     /// <summary>Sequence of the last input that survives the loss of any one process; never falls.</summary>
     public uint Safe { get; private set; }
 
-    /// <summary>The last input that a server has called safe. <see cref="Safe"/> also covers an earlier client's, which cannot be sent again.</summary>
-    public uint Promised { get; private set; }
+    /// <summary>Unlike <see cref="Safe"/>, it excludes the unsafe inputs of an earlier client, which cannot be sent again.</summary>
+    public uint AcknowledgedSafe { get; private set; }
 
     /// <summary>Added to a sequence it gives the number of inputs that this ring ever took up to it, however often numbering began anew.</summary>
     public long CountOffset { get; private set; }
@@ -85,8 +85,8 @@ internal sealed class InputRing
         if (applied > Made)
             BeginAfter(applied);
 
-        Promised = Math.Max(Promised, Math.Min(safe, applied));
-        Safe = Math.Max(Safe, Promised);
+        AcknowledgedSafe = Math.Max(AcknowledgedSafe, Math.Min(safe, applied));
+        Safe = Math.Max(Safe, AcknowledgedSafe);
         Applied = applied;
     }
 
@@ -98,8 +98,8 @@ internal sealed class InputRing
     public void Resume(uint applied)
     {
         // The database row has no input number, so 0 says nothing of its age: AcknowledgedInventory judges it.
-        if (applied < Promised && applied > 0)
-            SafeBroken += Promised - applied;
+        if (applied < AcknowledgedSafe && applied > 0)
+            SafeBroken += AcknowledgedSafe - applied;
 
         if (applied == 0 ? Safe > 0 || Made > BacklogAtLoginMax : applied < Safe && applied + 1 < Oldest)
         {
@@ -137,7 +137,7 @@ internal sealed class InputRing
     private void BeginAfter(uint applied)
     {
         CountOffset += (long)Made - applied;
-        Promised = Math.Min(Promised, applied);
+        AcknowledgedSafe = Math.Min(AcknowledgedSafe, applied);
         Made = Applied = Safe = applied;
         Oldest = applied + 1;
     }

@@ -130,7 +130,8 @@ internal static class BodilessFormat
         var payload = message.Payload;
         Span<byte> bytes = stackalloc byte[HeaderSize + FieldsSize + payload.Length];
         var writer = new WireWriter(bytes);
-        var (to, from) = (message.To, message.From);
+        var to = message.To;
+        var from = message.From;
         writer.Put(to.Id.Value).Put(to.Id.IsPlayer).Put(from.Id.Value).Put(from.Id.IsPlayer).Int64(message.ExpiresAt);
         writer.Put((byte)message.Purpose).Put(message.Number).Put((byte)flags).Put(message.Item.Number).Put(message.Units);
         writer.Put(to.Place).Put(to.NamedType).Put(from.Place).Put(from.NamedType).Bytes(payload.Bytes);

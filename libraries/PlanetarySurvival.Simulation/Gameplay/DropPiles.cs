@@ -79,7 +79,8 @@ internal sealed class DropPiles(TickContext context, OwnedRegions regions, Solid
     // Raised by as much as it grows, so that it does not begin inside the ground.
     private EntityRecord Grown(in EntityRecord pile, in EntityRecord drop, BodyId id)
     {
-        var (body, grown) = (pile.Body, EntityRecord.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place, context.Content));
+        var body = pile.Body;
+        var grown = EntityRecord.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place, context.Content);
         var lift = 1 + (grown.Body.Shape.HalfY - body.Shape.HalfY) / body.Place.DistanceMetres(default);
         return grown.ExpiringAt(Math.Max(pile.ExpiresAt, drop.ExpiresAt)) with
         {

@@ -32,7 +32,8 @@ internal readonly record struct RemoteActionAnswer(PlayerId Player, byte Drops, 
 
     public static RemoteActionAnswer Read(ref WireReader reader)
     {
-        var (player, drops) = (reader.Player(), reader.Byte());
+        var player = reader.Player();
+        var drops = reader.Byte();
         if (!ActionAnswer.TryRead(reader.Bytes(reader.Remaining), out var answer))
             reader.Fail();
         return new(player, drops, answer);

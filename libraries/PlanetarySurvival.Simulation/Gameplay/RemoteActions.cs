@@ -63,7 +63,8 @@ internal sealed class RemoteActions(TickContext context, OwnedRegions regions, P
             player.Inventory[action.Item.Number] -= units;
             var fill = new TransferPayload.Fill(player.Id, remote.Sequence, action.Size, place, action.Hand);
             region.Transfers.Send((action.Item, units), Above(player.Place), target, fill);
-            (remote.IsSent, remote.Awaited) = (true, 1);
+            remote.IsSent = true;
+            remote.Awaited = 1;
         }
 
         _open.Add(remote);

@@ -88,7 +88,10 @@ internal readonly record struct PlayerRecord(
     /// <param name="logged">The players as the log's previous entries left them.</param>
     public static PlayerRecord Read(ref WireReader reader, Dictionary<PlayerId, PlayerRecord>? logged = null)
     {
-        var (id, session, epoch, region) = (reader.Player(), reader.UInt64(), reader.UInt64(), reader.Region());
+        var id = reader.Player();
+        var session = reader.UInt64();
+        var epoch = reader.UInt64();
+        var region = reader.Region();
         if (id.IsNone)
             reader.Fail();
 

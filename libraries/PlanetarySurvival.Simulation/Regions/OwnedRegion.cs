@@ -7,7 +7,10 @@ internal sealed class OwnedRegion : PartHolder
 
     public OwnedRegion(RegionView view, TickContext context)
     {
-        (Id, Epoch, Origin, View) = (view.Region, view.Epoch, view.Region.Origin, view);
+        Id = view.Region;
+        Epoch = view.Epoch;
+        Origin = view.Region.Origin;
+        View = view;
         Context = context;
         Lease = new RegionLease(Epoch);
         Lifecycle = new RegionLifecycle(this, context);

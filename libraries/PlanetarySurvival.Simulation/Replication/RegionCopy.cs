@@ -72,7 +72,8 @@ internal sealed class RegionCopy : ILogCopy
         while (Log.UnsentBytes < end && _chunks.TryDequeue(out var next))
         {
             // A chunk that was paged in or out since the copy began has had its own entry.
-            var (chunk, pagedOut) = (next.Chunk, _region.Paging.PagedOut);
+            var chunk = next.Chunk;
+            var pagedOut = _region.Paging.PagedOut;
             var isSaved = !_region.Unsaved.Chunks.ContainsKey(chunk);
             if (next.IsGroup)
                 Log.Append(LogEntryKind.PagedOut, pagedOut.Within(ChunkGroup.Around(chunk)));

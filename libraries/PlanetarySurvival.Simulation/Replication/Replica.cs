@@ -321,7 +321,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 
     private bool TryApplyChunk(ulong number, ref WireReader reader)
     {
-        var (chunk, stamp, flags) = (reader.Chunk(), reader.UInt64(), reader.Byte());
+        var chunk = reader.Chunk();
+        var stamp = reader.UInt64();
+        var flags = reader.Byte();
         var delta = reader.Bytes((int)Math.Min(reader.UInt32(), int.MaxValue));
         if (reader.Failed)
             return false;

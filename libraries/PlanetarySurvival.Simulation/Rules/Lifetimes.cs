@@ -14,7 +14,8 @@ internal static class Lifetimes
 
     public static void Step(OwnedRegion region, TickContext context, Transaction transaction)
     {
-        var (entities, now) = (region.Entities, context.RunningTime.ToUnixTimeSeconds());
+        var entities = region.Entities;
+        var now = context.RunningTime.ToUnixTimeSeconds();
         if (context.Tick % TicksPerSweep != 0 || now < entities.NextExpiry)
             return;
 

@@ -24,7 +24,8 @@ internal sealed class Wakefulness(TickContext context, OwnedRegions regions, Sur
     // After a login or a failover, entities are there in the player's first snapshot.
     public void Step(GameDefinition game)
     {
-        var (players, isDue) = (surroundings.Players, context.Tick % TicksPerCheck == 0);
+        var players = surroundings.Players;
+        var isDue = context.Tick % TicksPerCheck == 0;
         var hasNewPlayer = players.Count > _players;
         _players = players.Count;
         if (!isDue && !hasNewPlayer)

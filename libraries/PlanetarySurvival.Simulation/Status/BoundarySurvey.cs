@@ -25,7 +25,8 @@ internal sealed class BoundarySurvey(TickContext context, OwnedRegions regions)
         if (context.Tick < _dueTick)
             return;
 
-        (_dueTick, IsTruncated) = (context.Tick + ProtocolLimits.TickRate, false);
+        _dueTick = context.Tick + ProtocolLimits.TickRate;
+        IsTruncated = false;
         Neighbours.Clear();
         Entities.Clear();
         foreach (var region in regions)

@@ -132,7 +132,9 @@ internal sealed class TerrainFeeds(TickContext context, OwnedRegions regions, Te
     // Returns its cost, which includes the search through all chunks of the region.
     private int SendList(Feed feed)
     {
-        var (region, all, groups) = (feed.Region, terrain.Of(feed.Region.Id), PagedOutNear(feed));
+        var region = feed.Region;
+        var all = terrain.Of(feed.Region.Id);
+        var groups = PagedOutNear(feed);
         var chunks = all.FindAll(chunk => feed.Border.IsWithin(NearMetres, Middle(chunk)));
         var list = new ChunkList(region.Id, region.Epoch, (uint)chunks.Count);
         var writer = context.Output.Begin(list, sizeof(ulong) * chunks.Count + ChunkGroup.Size * groups.Count);

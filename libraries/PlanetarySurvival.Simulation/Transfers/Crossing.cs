@@ -41,7 +41,9 @@ internal sealed class Crossing(Player player)
     /// <summary>Whether the player is outside its region by more than a margin, along any axis.</summary>
     public bool IsBeyond(float marginMetres)
     {
-        var (position, near, far) = (player.Body.Position, -marginMetres, player.Region.Id.EdgeMetres + marginMetres);
+        var position = player.Body.Position;
+        var near = -marginMetres;
+        var far = player.Region.Id.EdgeMetres + marginMetres;
         return position.X < near || position.Y < near || position.Z < near || position.X > far || position.Y > far || position.Z > far;
     }
 

@@ -48,7 +48,9 @@ internal abstract record TransferPayload
     public static TransferPayload Read(ref WireReader reader, out EntityRecord entity)
     {
         entity = EntityFormat.Read(ref reader);
-        var (player, sequence, size) = (reader.Player(), reader.UInt32(), reader.Byte());
+        var player = reader.Player();
+        var sequence = reader.UInt32();
+        var size = reader.Byte();
         var fill = new Fill(player, sequence, (byte)(size & 127), reader.Place(), (Hand)(size >> 7));
         entity = entity with { DroppedBy = reader.Player() };
         var structure = new BodyId(reader.UInt64());

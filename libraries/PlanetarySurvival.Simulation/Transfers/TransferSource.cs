@@ -236,7 +236,8 @@ internal sealed class TransferSource(
 
     private void SendCommit(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
-        (transfer.SentTick, transfer.SentTo) = (context.Tick, owner);
+        transfer.SentTick = context.Tick;
+        transfer.SentTo = owner;
         causes.Announce(region, transfer.Id, transfer.CauseNumber, owner);
         if (transfer.Commit is EntityCommit ofEntity)
             channel.Send(region, owner, ofEntity);
@@ -252,7 +253,8 @@ internal sealed class TransferSource(
 
     private void SendQuery(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
-        (transfer.SentTick, transfer.SentTo) = (context.Tick, owner);
+        transfer.SentTick = context.Tick;
+        transfer.SentTo = owner;
         transfer.WasQueried = true;
         channel.Send(region, owner, new TransferQuery(transfer.Id, transfer.Intent, region.Epoch));
     }

@@ -55,7 +55,8 @@ internal sealed class GhostComponents(TickContext context)
 
         while (reader.Remaining > 0 && !reader.Failed)
         {
-            var (player, isInGame) = (reader.Player(), reader.Bool());
+            var player = reader.Player();
+            var isInGame = reader.Bool();
             var components = reader.Bytes(reader.UInt16());
             if (!reader.Failed && components.Length <= ComponentBlock.PlayerBytesMax && ghosts.ContainsKey(player))
                 Set(player, isInGame, components);

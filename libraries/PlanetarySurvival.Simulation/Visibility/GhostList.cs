@@ -71,7 +71,9 @@ internal sealed class GhostList
     public bool TryRead(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes);
-        var (number, isWhole, count) = (reader.Byte(), reader.Bool(), reader.UInt16());
+        var number = reader.Byte();
+        var isWhole = reader.Bool();
+        var count = reader.UInt16();
         if (reader.Failed || count > CountMax || (!isWhole && (number != (byte)(_number + 1) || count != _players.Count)))
             return false;
 

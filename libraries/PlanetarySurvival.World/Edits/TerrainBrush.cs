@@ -74,7 +74,8 @@ internal readonly record struct TerrainBrush
         const double unitsPerMetre = WorldPosition.UnitsPerMetre;
         var feet = DoubleVector.From(origin) + DoubleVector.From(body.Position);
         var up = feet.NormalizedOr(new DoubleVector(0, 1, 0));
-        var (foot, head) = (feet + up * PlayerSize.FootMetres, feet + up * PlayerSize.HeadMetres);
+        var foot = feet + up * PlayerSize.FootMetres;
+        var head = feet + up * PlayerSize.HeadMetres;
         return new TerrainBrush(
             WorldPosition.FromMetres(foot.X, foot.Y, foot.Z), WorldPosition.FromMetres(head.X, head.Y, head.Z),
             (int)(PlayerSize.RadiusMetres * unitsPerMetre));

@@ -14,7 +14,8 @@ public sealed class TrailFileTests
         SystemPart.RequireLinux();
         var path = Path.GetTempFileName();
         await using var server = await TestServer.StartAsync(ticks: false, settings: [$"--Mesh:IncarnationFile={path}"]);
-        var (file, trail) = (server.Get<TrailFile>(), server.Get<Simulation.Simulation>().Context.Trail);
+        var file = server.Get<TrailFile>();
+        var trail = server.Get<Simulation.Simulation>().Context.Trail;
         var region = new RegionView(new RegionId(0, 0, 4, 0), 1, "other", Guid.NewGuid(), null, default, false, true, false);
         var after = new MeshView(2, [], [region with { OwnerIncarnation = server.Incarnation }]);
 

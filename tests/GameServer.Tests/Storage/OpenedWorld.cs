@@ -227,7 +227,8 @@ internal static class OpenedWorld
     // The edits on top of what the seed generates.
     private static string HashVoxels(Simulation.Simulation world, Planet planet, ChunkId chunk)
     {
-        var (delta, voxels) = (world.Terrain.Field.DeltaOf(chunk)!, new byte[2 * ChunkId.Voxels]);
+        var delta = world.Terrain.Field.DeltaOf(chunk)!;
+        var voxels = new byte[2 * ChunkId.Voxels];
         for (var i = 0; i < ChunkId.Voxels; i++)
         {
             var (x, y, z) = (chunk.X * 32 + (i & 31), chunk.Y * 32 + (i >> 5 & 31), chunk.Z * 32 + (i >> 10));

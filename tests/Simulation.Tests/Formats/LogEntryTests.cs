@@ -22,7 +22,8 @@ public sealed class LogEntryTests
     public void Every_kind_of_entry_keeps_its_recorded_bytes_and_a_replica_reads_it()
     {
         using var text = new StreamReader(GetType().Assembly.GetManifestResourceStream("log-entries.txt")!);
-        var (output, terrain) = (new OutputBuffer(), new TerrainLedger(new VoxelField(_region.Context.Planet, chunksMax: 1)));
+        var output = new OutputBuffer();
+        var terrain = new TerrainLedger(new VoxelField(_region.Context.Planet, chunksMax: 1));
         _region.Log.BeginJournal();
         _region.Lease.Apply(new LeaseGrant(_region.Id, _region.Epoch, LeaseAnswer.Granted, SentMicroseconds: 0));
         _region.BeginTick(0);
@@ -42,10 +43,13 @@ public sealed class LogEntryTests
 
     private Action[] Writers()
     {
-        var (log, transfers, neighbour) = (_region.Log, _region.Transfers, _region.Id.Neighbour(1, 0, 0));
+        var log = _region.Log;
+        var transfers = _region.Transfers;
+        var neighbour = _region.Id.Neighbour(1, 0, 0);
         var player = new Player(new PlayerId(5), "ada", session: 2, epoch: 3, _region) { Yaw = 4, Game = { MailNumber = 6 } };
         var drop = EntityRecord.AtRest(new BodyId(7), Material.Stone, 64, _region.Id.Centre);
-        var (chunk, incoming) = (ChunkId.At(_region.Origin), new TransferId(neighbour, 8, 9));
+        var chunk = ChunkId.At(_region.Origin);
+        var incoming = new TransferId(neighbour, 8, 9);
         return
         [
             () => { },

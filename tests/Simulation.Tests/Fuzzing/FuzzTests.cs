@@ -21,7 +21,8 @@ public sealed class FuzzTests
     {
         foreach (var seed in Sweep.Seeds(60, 2))
         {
-            var (frames, random) = (new Dictionary<byte, List<byte[]>>(), new Random(seed));
+            var frames = new Dictionary<byte, List<byte[]>>();
+            var random = new Random(seed);
             var mesh = new Scenario(servers: 2, seed, editedChunksKept: 0);
             var (sender, victim) = (mesh.Servers["game-server-0"], mesh.Servers["game-server-1"].Simulation);
             mesh.Carries = (from, _, frame) =>

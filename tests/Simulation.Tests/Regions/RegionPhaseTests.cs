@@ -24,7 +24,8 @@ public sealed class RegionPhaseTests
     public void A_split_that_replaces_a_migration_begins_with_an_open_log()
     {
         var rig = new GameRig(game: null);
-        var (owner, region) = (rig.Owner, rig.Owner.Regions[0]);
+        var owner = rig.Owner;
+        var region = rig.Owner.Regions[0];
         owner.PeerDown(rig.Replica.Context.Server, rig.Replica.Context.Incarnation);
         Follow(region.View with { Moving = true });
         rig.RunUntil(() => region.Lifecycle.IsLogClosed);

@@ -14,7 +14,8 @@ public sealed class ReplicaAnswerTests
     public void A_delayed_acknowledgement_does_not_follow_that_of_a_newer_epoch_of_its_space(bool isMerge)
     {
         var world = new GameRig(game: null).Replica;
-        var (protocol, frames) = (new ReplicaProtocol(world.Context, world.Regions, world.Terrain), new FrameRouter());
+        var protocol = new ReplicaProtocol(world.Context, world.Regions, world.Terrain);
+        var frames = new FrameRouter();
         protocol.Register(frames);
         var whole = RegionId.At(GameRig.Beside(5000, 5000), 0);
         var elsewhere = RegionId.At(GameRig.Beside(-5000, 5000), 0);

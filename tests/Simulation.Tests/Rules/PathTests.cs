@@ -249,7 +249,8 @@ public sealed class PathTests
     {
         var world = _site.WithWalls("wall", Yard).Start().Rig.Owner;
         var footing = new Footing(world.Terrain.Field, world.Solids);
-        var (planner, route) = (new PathPlanner(world.Context, footing), new Route());
+        var planner = new PathPlanner(world.Context, footing);
+        var route = new Route();
         var (feet, goal) = (DoubleVector.From(_site.At(0, -8)), DoubleVector.From(_site.At(0, 0)));
 
         for (var tick = 0; tick < 7 * ProtocolLimits.TickRate; tick++)

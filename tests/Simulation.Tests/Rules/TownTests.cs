@@ -198,7 +198,8 @@ public sealed class TownTests
 
     private static MachineNetworks Networks(Simulation server, Access access)
     {
-        var (context, regions) = (server.Context, server.Regions);
+        var context = server.Context;
+        var regions = server.Regions;
         var structures = new KnownStructures(context, regions, server.Solids, Borders(server).Copies);
         return new MachineNetworks(context, regions, structures, access, new EntityLists(context, regions));
     }

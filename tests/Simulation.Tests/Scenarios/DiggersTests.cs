@@ -99,7 +99,9 @@ public class DiggersTests
         mesh.Run(90 * 5);
         var region = mesh.Regions.Single(view => view.Region == new RegionId(0, 0, 4, -1));
         var list = PeerFrames.ToBytes(new ChunkList(region.Region, region.Epoch + 1, Count: 0));
-        var (former, next, requests) = (mesh.Servers[region.Owner!], mesh.Servers[region.Replica!], new List<byte[]>());
+        var former = mesh.Servers[region.Owner!];
+        var next = mesh.Servers[region.Replica!];
+        var requests = new List<byte[]>();
 
         // The list comes early instead of in its place, and any request for another one follows it.
         former.Simulation.PeerMessage(next.Name, next.Incarnation, list);

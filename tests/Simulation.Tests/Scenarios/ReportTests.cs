@@ -68,12 +68,14 @@ public class ReportTests
     {
         _mesh.Run(3 * Second);
         var node = _mesh.Servers["game-server-0"];
-        var (heard, absent) = (new HeardLines(node.Simulation.Context, node.Simulation.Players), new PlayerId(9));
+        var heard = new HeardLines(node.Simulation.Context, node.Simulation.Players);
+        var absent = new PlayerId(9);
         heard.Add(absent, new NumberedLine(1, 1, new ChatLine(_ben.Id, "Ben", "late")));
         heard.Follow(absent, "game-server-1");
         var frame = Assert.Single(Sent(heard));
 
-        var (next, frames) = (new HeardLines(node.Simulation.Context, node.Simulation.Players), new FrameRouter());
+        var next = new HeardLines(node.Simulation.Context, node.Simulation.Players);
+        var frames = new FrameRouter();
         next.Register(frames);
         next.Follow(absent, "game-server-1");
         Assert.Empty(Sent(next));

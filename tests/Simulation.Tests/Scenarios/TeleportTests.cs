@@ -19,7 +19,8 @@ public class TeleportTests
         var (player, witness) = (new Settler(mesh, 1), new Settler(mesh, 2));
         player.Stand(200, 200);
         witness.Stand(205, 200);
-        var (carried, surface) = (player.Client.Last.Inventory, mesh.Acting().First().World.Context.Planet.Surface(WorldPosition.FromMetres(x, 8000, z)));
+        var carried = player.Client.Last.Inventory;
+        var surface = mesh.Acting().First().World.Context.Planet.Surface(WorldPosition.FromMetres(x, 8000, z));
 
         // Inside the rock.
         mesh.Teleports.Add(new TeleportOrder(player.Id, 7, surface.Offset(0, -3 * WorldPosition.UnitsPerMetre, 0)));

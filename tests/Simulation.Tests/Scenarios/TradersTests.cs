@@ -322,7 +322,8 @@ public class TradersTests
     /// <summary>Puts a player onto the ground, so many metres east of the face.</summary>
     private static void Stand(Scenario mesh, ScriptedPlayer client, float metres)
     {
-        var (player, planet) = (PlayerOf(mesh, client), mesh.Servers.Values.First().Simulation.Context.Planet);
+        var player = PlayerOf(mesh, client);
+        var planet = mesh.Servers.Values.First().Simulation.Context.Planet;
         var place = planet.Surface(WorldPosition.FromMetres(metres, planet.RadiusMetres, 20));
         player.Body = player.Body with { Position = place.RelativeTo(player.Region.Origin), Velocity = default };
     }

@@ -192,7 +192,8 @@ public sealed class TransferRulesTests
         _mesh.Database.Answers = true;
         RunUntilSent(TransferClose.Kind, _source);
         _mesh.Run(5);
-        var (commit, epoch) = (_sent.First(sent => sent.Kind == TransferCommit.Kind).Frame, _client.Last.PlayerEpoch);
+        var commit = _sent.First(sent => sent.Kind == TransferCommit.Kind).Frame;
+        var epoch = _client.Last.PlayerEpoch;
         _mesh.Servers[_target].Simulation.PeerMessage(_source, _mesh.Servers[_source].Incarnation, commit);
         _mesh.Run(2);
 
@@ -255,7 +256,8 @@ public sealed class TransferRulesTests
         _held.Add((TransferAnswer.Kind, _target, null));
         RunUntilSent(TransferAnswer.Kind, _target);
         var source = _mesh.Servers[_source].Simulation;
-        var (frozen, away) = (source.Players[_client.Id], _mesh.Servers[_target].Simulation.Players[_client.Id]);
+        var frozen = source.Players[_client.Id];
+        var away = _mesh.Servers[_target].Simulation.Players[_client.Id];
         Assert.True(frozen is { IsFrozen: true, SafeInput: > 1, Client: not null });
 
         // A login from the row starts a new session, whose inputs are numbered from 1.

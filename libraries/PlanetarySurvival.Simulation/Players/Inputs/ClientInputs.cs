@@ -58,7 +58,8 @@ internal sealed class ClientInputs(TickContext context, PlayerRoster players, Ac
 
     private ReceivedInputs? Add(Player player, Client client, ReadOnlySpan<byte> message, long tickShift)
     {
-        var (queue, tick) = (player.Inputs, context.Tick + 1);
+        var queue = player.Inputs;
+        var tick = context.Tick + 1;
         if (message is not [(byte)MessageKind.InputRun, ..])
             return InputPacket.TryRead(message, _inputs, out var packet) ? ReceivedInputs.Add(packet, queue, tick) : null;
         if (!InputRun.TryRead(message, _inputs, out var run))

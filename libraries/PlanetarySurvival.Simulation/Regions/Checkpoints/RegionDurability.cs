@@ -122,7 +122,10 @@ internal sealed class RegionDurability(OwnedRegion region, TickContext context)
     /// <summary>A checkpoint was taken; null if it equals the one in the database.</summary>
     public void Prepared(SaveRegion? save)
     {
-        (PendingSave, WasSaveSent, IsSaveRequested, CheckpointTick) = (save, false, false, context.Tick);
+        PendingSave = save;
+        WasSaveSent = false;
+        IsSaveRequested = false;
+        CheckpointTick = context.Tick;
         _pendingHeldTick = null;
         UnsentSinceTick = save is null ? null : UnsentSinceTick ?? context.Tick;
         if (save is null)

@@ -110,7 +110,10 @@ internal sealed class RegionLog
         Streams.Clear();
         Streams.AddRange(new[] { replica, next }.OfType<ReplicaStream>());
         if (Streams.Count == 0 && !IsJournaled)
-            (_pendingLength, _pendingCount, _copy) = (0, 0, null);
+        {
+            ClearPending();
+            _copy = null;
+        }
     }
 
     public void Answered(ReplicaStream stream, ulong number)
@@ -163,8 +166,9 @@ internal sealed class RegionLog
     {
         if (_pendingLength + sizeMax > PendingBytesMax)
         {
-            // Nobody takes them, or far too many at once: replica and journal get everything at the next flush instead.
-            (_pendingLength, _pendingCount, _copy) = (0, 0, null);
+            // The entries have no reader, or are too many for one tick. The next flush sends a full copy instead.
+            ClearPending();
+            _copy = null;
             Streams.ForEach(stream => stream.NeedsCopy = true);
             _journal = IsJournaled ? JournalState.CopyDue : JournalState.Off;
             _journalFrom = null;
@@ -234,9 +238,9 @@ internal sealed class RegionLog
         var rewrite = _journal == JournalState.CopyDue;
         if (resets > 0 || rewrite)
         {
-            // Entries of this tick are contained in the copy; but who is not copied to needs them.
+            // The copy contains this tick's entries, but a reader that gets no copy still needs them.
             if (resets == Streams.Count && (rewrite || !IsJournaled))
-                (_pendingLength, _pendingCount) = (0, 0);
+                ClearPending();
             _journal = rewrite ? JournalState.Copying : _journal;
             _copy = beginCopy(region);
         }
@@ -252,7 +256,7 @@ internal sealed class RegionLog
         if (IsJournaled && _pendingCount > 0)
             Write(region, output, begins: rewrite && isWhole, completes: copies && _copy is null && isWhole);
         var length = _pendingLength;
-        (_pendingLength, _pendingCount) = (0, 0);
+        ClearPending();
         if (_journal == JournalState.Copying && _copy is null)
             _journal = JournalState.Following;
         return length;
@@ -271,6 +275,12 @@ internal sealed class RegionLog
         if (region.Lifecycle.IsLogClosed)
             Sealed();
         ResetNumber = End(Begin(LogEntryKind.Complete).Length);
+    }
+
+    private void ClearPending()
+    {
+        _pendingLength = 0;
+        _pendingCount = 0;
     }
 
     private void Write(OwnedRegion region, OutputBuffer output, ReplicaStream stream, int count, ReadOnlySpan<byte> entries)

@@ -69,7 +69,8 @@ internal sealed class MessageRoutes(TickContext context, OwnedRegions regions, S
     private bool TryPause(OwnedRegion region, PendingMessage pending, DeliveryResult delivery, uint age)
     {
         ref readonly var message = ref pending.Message;
-        var (others, now) = (region.Bodiless.Messages, context.RunningMilliseconds);
+        var others = region.Bodiless.Messages;
+        var now = context.RunningMilliseconds;
         var waits = (delivery, message) switch
         {
             (_, { IsReturning: true }) => true,

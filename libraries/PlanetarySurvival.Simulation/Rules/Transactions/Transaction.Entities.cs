@@ -181,7 +181,8 @@ internal sealed partial class Transaction
         // Only adding an entity shows whether the region can hold it. If one fails, the earlier ones are removed again.
         public override void Check(Transaction run)
         {
-            var (entities, grabbed) = (run._region.Entities, run._hands.Grabbed);
+            var entities = run._region.Entities;
+            var grabbed = run._hands.Grabbed;
 
             // An entity that was grabbed and released again is still in the region. Replacing it cannot be undone, so it goes last.
             for (var i = 0; i < Created.Count - 1 && run._hands.IsReleased; i++)
