@@ -26,7 +26,7 @@ internal sealed class MeshOptions : IValidatableObject
     [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
     public TimeSpan DrainingMax { get; set; } = TimeSpan.FromSeconds(8);
 
-    /// <summary>How long the server's leases last. Its players pause a little longer if its machine vanishes; a stall of 2/3 of it causes a failover.</summary>
+    /// <summary>How long the server's leases last. A stall of 0.25 s causes a failover, and a lease above the default adds to that time.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "00:00:03", ErrorMessage = "Mesh:Lease must be from 00:00:01 to 00:00:03, such as 00:00:01.5.")]
     public TimeSpan Lease { get; set; } = TimeSpan.FromSeconds(1.5);
 

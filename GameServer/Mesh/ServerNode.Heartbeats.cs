@@ -1,6 +1,8 @@
 using Google.Protobuf;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Transfers;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -117,7 +119,7 @@ internal partial class ServerNode
         LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
         Database = (Wire.DatabaseContact)status.Database,
         Unreachable = { status.Unreachable },
-        SilentOwners = { status.SilentOwners.Select(owner => ByteString.CopyFrom(owner.ToByteArray())) },
+        SilentOwners = { status.SilentOwners.Select(Silent) },
         Relay = { status.Relay.Select(one => new Wire.RelayedFrame { Server = one.Server, Payload = ByteString.CopyFrom(one.Payload) }) },
         Regions = { (IsTicking ? status.Regions : []).Where(region => !region.IsProvisional).Select(Held) },
         Expected = { (IsTicking ? status.Expected : []).Select(expected => Pair(expected.Region, expected.Epoch)) },
@@ -173,6 +175,14 @@ internal partial class ServerNode
     protected virtual bool TryReadMap(Wire.MeshMap map, MeshView known, out MeshView? view) => MeshMapReading.TryRead(map, known, out view);
 
     private static Wire.RegionEpoch Pair(RegionId region, ulong epoch) => new() { Region = region.Packed, Epoch = epoch };
+
+    private static Wire.SilentOwner Silent(SilentOwner silent) => new()
+    {
+        Incarnation = ByteString.CopyFrom(silent.Owner.ToByteArray()),
+        Region = silent.Region.Packed,
+        Milliseconds = (uint)(silent.Ticks * 1000L / ProtocolLimits.TickRate),
+        Heir = silent.IsHeir,
+    };
 
     private static Wire.HeldRegion Held(RegionStatus region) => new()
     {

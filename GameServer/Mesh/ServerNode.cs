@@ -20,6 +20,9 @@ internal partial class ServerNode(
     /// <summary>A lease that takes longer has run out when it arrives.</summary>
     public static readonly TimeSpan CallDeadline = TimeSpan.FromMilliseconds(2700);
 
+    /// <summary>The same while this server reports a silent owner: the leader may have vanished with it (rule L10).</summary>
+    private const long WitnessPatience = 80_000;
+
     private const long RetryAfter = 100_000;
     private const long StandbyRememberedFor = 10_000_000;
 
@@ -72,7 +75,8 @@ internal partial class ServerNode(
         _now = now;
         _nextStep = now + CalmInterval;
         CountWorldTime();
-        while (_awaited is [var oldest, ..] && IsDue(oldest.SentAt + (long)Patience.TotalMicroseconds))
+        var patience = simulation.Status is { ExpectsRegion: true, SilentOwners.Count: > 0 } ? WitnessPatience : (long)Patience.TotalMicroseconds;
+        while (_awaited is [var oldest, ..] && IsDue(oldest.SentAt + patience))
         {
             _awaited.RemoveAt(0);
             _avoided = (oldest.Coordinator, now + AvoidedFor);

@@ -99,7 +99,8 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
             memory.DatabaseAnsweredAt = now;
             foreach (var region in regions)
             {
-                if (!rows.TryGetValue(region.Id, out var row))
+                // A replica that was promoted meanwhile may have raised the row itself.
+                if (!rows.TryGetValue(region.Id, out var row) || state.Regions.GetValueOrDefault(region.Id)?.Epoch > region.Epoch)
                     continue;
 
                 if (row.Holder != new FormerOwner(region.Epoch, region.Owner.Incarnation))

@@ -99,7 +99,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
             memory.Support.Hear(server.Name, report);
             memory.HasNews |= !report.Repeats(memory.Reports.Of(report.Incarnation));
             memory.Reports.Observe(report);
-            if (memory is { HasNews: true, IsPlannerIdle: true })
+            if (memory is { HasNews: true, IsPlannerIdle: true } || !report.SilentOwners.IsEmpty)
                 Nudge();
         });
     }
@@ -145,7 +145,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
         {
             var decision = LeaseRules.Judge(state, report.Incarnation, asked.Region, asked.Epoch);
             if (decision is LeaseDecision.Granted)
-                memory.Leases.Confirm(asked.Region, Now);
+                memory.Leases.Confirm(asked.Region, asked.Epoch, Now);
             else if (decision is LeaseDecision.Reserved)
                 memory.Leases.Reserve(asked.Region, new FormerOwner(asked.Epoch, report.Incarnation), Now);
             leases.Add(new LeaseJudgement(asked, decision));

@@ -85,8 +85,9 @@ internal sealed partial class MeshLeader(
 
             foreach (var (_, region) in state.Regions)
             {
-                if (!region.Open && commands.Count < MeshLimits.CommandsPerEntryMax / 2 && memory.Leases.MayOpen(region, now, memory.Reports.LeaseOf))
-                    commands.Add(new MeshCommand.Open(region.Id, region.Epoch));
+                if (!region.IsUncontested && commands.Count < MeshLimits.CommandsPerEntryMax / 2 &&
+                    memory.Leases.MayOpen(region, now, memory.Reports.LeaseOf))
+                    commands.Add(region.Open ? Expired(region) : new MeshCommand.Open(region.Id, region.Epoch));
             }
 
             (memory.Reports.Measures, var healingCommands) = memory.Healer.Step(state, now);
@@ -123,15 +124,23 @@ internal sealed partial class MeshLeader(
         return commands;
     }
 
-    // After a release or a proven exit, a promoted replica does not wait for its fencing token (rule L4). This takes a separate command,
+    // An expired lease is as good as a released one.
+    private static MeshCommand.Release Expired(RegionRecord region)
+    {
+        var (epoch, former) = region.FormerOwners[0];
+        return new(former, [new RegionEpochPair(region.Id, epoch)], Leaving: false, default);
+    }
+
+    // A promoted replica waits for neither its fencing token nor a former owner's lease (rules L4, L10). This takes a separate command,
     // because a TakeOver in a stored log must be applied with the same result as when it was written.
     private static IEnumerable<MeshCommand> OpenAtOnce(MeshState state, PlannedChange[] changes)
     {
         var commands = changes.Select(change => change.Command);
         var planned = commands.Any(command => command is MeshCommand.TakeOver) ? state.Apply(commands) : state;
         return from takeOver in commands.OfType<MeshCommand.TakeOver>()
-               where planned.Regions.GetValueOrDefault(takeOver.Region) is { Open: false, Cold: false, FormerOwners.IsEmpty: true }
-               select new MeshCommand.Open(takeOver.Region, takeOver.Epoch);
+               where planned.Regions.GetValueOrDefault(takeOver.Region) is { Open: false, Cold: false } region &&
+                   (region.FormerOwners.IsEmpty || state.Regions[region.Id].OpensEarlyFor(takeOver.Owner))
+               select new MeshCommand.OpenEarly(takeOver.Region, takeOver.Epoch, takeOver.Owner);
     }
 
     // Nothing that players wait for can become due by time alone. A large mesh is planned in turns, which need every round.
@@ -172,9 +181,12 @@ internal sealed partial class MeshLeader(
                     metrics.TakeOver();
                     Log.TakeOver(logger, c.Region.ToString(), c.Owner, c.Epoch);
 
-                    // After a planned move nobody else has to be waited for.
+                    // A promoted replica is open with this entry.
                     if (log.Applied.Regions.GetValueOrDefault(c.Region) is { Open: true } region && region.Epoch == c.Epoch)
                         owners.Opened(c.Region, c.Epoch);
+                    break;
+                case MeshCommand.OpenEarly c:
+                    Log.Open(logger, c.Region.ToString(), c.Epoch);
                     break;
                 case MeshCommand.Open c:
                     owners.Opened(c.Region, c.Epoch);

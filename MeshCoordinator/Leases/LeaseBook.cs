@@ -9,11 +9,19 @@ namespace PlanetarySurvival.MeshCoordinator.Leases;
 internal sealed class LeaseBook(TimeSpan electedAt)
 {
     private readonly Dictionary<RegionId, TimeSpan> _confirmed = [];
+
+    // Of each region's newest epoch. The earlier ones are in _confirmed.
+    private readonly Dictionary<RegionId, (ulong Epoch, TimeSpan At)> _newest = [];
     private readonly Dictionary<RegionId, (FormerOwner Holder, TimeSpan At)> _reserved = [];
     private readonly Dictionary<RegionId, Fence> _fences = [];
 
     /// <summary>Notes a confirmation, before it is sent.</summary>
-    public void Confirm(RegionId region, TimeSpan now) => _confirmed[region] = now;
+    public void Confirm(RegionId region, ulong epoch, TimeSpan now)
+    {
+        if (_newest.TryGetValue(region, out var last) && last.Epoch != epoch && last.At > _confirmed.GetValueOrDefault(region))
+            _confirmed[region] = last.At;
+        _newest[region] = (epoch, now);
+    }
 
     /// <summary>The same for the reserved lease of a migration's target (rule L8), for which the target itself need not wait.</summary>
     public void Reserve(RegionId region, FormerOwner holder, TimeSpan now)
@@ -41,7 +49,7 @@ internal sealed class LeaseBook(TimeSpan electedAt)
     /// <summary>Whether the fence of this epoch stands, as far as this leader knows.</summary>
     public bool IsFenced(RegionRecord region) => Find(region) is { RaisedAt: not null };
 
-    /// <summary>Whether the owner of the region's epoch may be granted its lease.</summary>
+    /// <summary>Whether no former owner of the region holds a lease any more, so that any new owner may be granted one.</summary>
     /// <param name="region">The region.</param>
     /// <param name="now">This leader's clock.</param>
     /// <param name="leaseOf">The length of a former owner's leases; the longest if not given.</param>
@@ -67,6 +75,8 @@ internal sealed class LeaseBook(TimeSpan electedAt)
         {
             if (_confirmed.TryGetValue(shared, out var at) && at > last)
                 last = at;
+            if (_newest.TryGetValue(shared, out var newest) && (shared, newest.Epoch) != (region.Id, region.Epoch) && newest.At > last)
+                last = newest.At;
             if (_reserved.TryGetValue(shared, out var reserved) && reserved.Holder != owner && reserved.At > last)
                 last = reserved.At;
         }

@@ -54,6 +54,9 @@ internal abstract record MeshCommand
     /// <summary>The waits of rule L4 are over: the owner of this epoch may be granted its lease.</summary>
     public sealed record Open(RegionId Region, ulong Epoch) : MeshCommand;
 
+    /// <summary>Opens a region for its promoted in-sync replica. The former owners stay listed until their leases have expired (rule L10).</summary>
+    public sealed record OpenEarly(RegionId Region, ulong Epoch, IncarnationId Owner) : MeshCommand;
+
     /// <summary>Names another backup, or none; it has everything to learn.</summary>
     public sealed record SetBackup(RegionId Region, ulong Epoch, IncarnationId? Backup) : MeshCommand;
 

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 /// <summary>The bytes of one entry of the log: commands that are applied together, in order.</summary>
 /// <remarks><code>
 /// size  field
-///    1  Version   3. Versions 1 and 2 have the same layout; 1 has no isolations
+///    1  Version   3. Versions 1 and 2 have the same layout without OpenEarly; 1 has no isolations
 ///    2  Count     at most CommandsPerEntryMax
 ///       Commands  kind (1), then its fields in the order of its constructor
 /// </code>
@@ -48,6 +48,7 @@ internal static class MeshLogEntry
         ReplaceByWhole = 23,
         Isolate = 24,
         Reopen = 25,
+        OpenEarly = 26,
     }
 
     /// <summary>Writes commands, at most <see cref="MeshLimits.CommandsPerEntryMax"/>.</summary>
@@ -161,6 +162,11 @@ internal static class MeshLogEntry
                 w.Byte((byte)Kind.Open);
                 Write(ref w, c.Region, c.Epoch);
                 break;
+            case MeshCommand.OpenEarly c:
+                w.Byte((byte)Kind.OpenEarly);
+                Write(ref w, c.Region, c.Epoch);
+                w.Guid(c.Owner.Value);
+                break;
             case MeshCommand.SetBackup c:
                 w.Byte((byte)Kind.SetBackup);
                 Write(ref w, c.Region, c.Epoch);
@@ -262,6 +268,8 @@ internal static class MeshLogEntry
                     MeshFields.ReadRegion(ref r), r.UInt64(), new(r.Guid()), MeshFields.ReadBoolean(ref r) ? MeshFields.ReadFormer(ref r) : null);
             case Kind.Open:
                 return new MeshCommand.Open(MeshFields.ReadRegion(ref r), r.UInt64());
+            case Kind.OpenEarly:
+                return new MeshCommand.OpenEarly(MeshFields.ReadRegion(ref r), r.UInt64(), new(r.Guid()));
             case Kind.SetBackup:
                 return new MeshCommand.SetBackup(
                     MeshFields.ReadRegion(ref r), r.UInt64(), r.Guid() is var backup && backup != Guid.Empty ? new IncarnationId(backup) : null);

@@ -20,13 +20,14 @@ internal sealed partial record MeshState
             MeshCommand.Activate c => Activate(c),
             MeshCommand.TakeOver c => TakeOver(c),
             MeshCommand.Open c => Change(c.Region, c.Epoch, r => r with { Open = true, FormerOwners = [] }),
+            MeshCommand.OpenEarly c => Change(c.Region, c.Epoch, r => r.Owner.Incarnation == c.Owner && !r.Cold ? r with { Open = true } : r),
             MeshCommand.SetBackup c => SetBackup(c),
             MeshCommand.SetSynced c => SetSynced(c),
             MeshCommand.Move c => Change(c.Region, c.Epoch, r =>
                 r is { Open: true, BackupSynced: true, Intent: not RegionIntent.Retire, Backup: { } target }
                     ? r with { Intent = RegionIntent.Move, Reservation = new FormerOwner(r.Epoch + 1, target.Incarnation) }
                     : r),
-            MeshCommand.Retire c => Change(c.Region, c.Epoch, r => r.Open
+            MeshCommand.Retire c => Change(c.Region, c.Epoch, r => r.IsUncontested
                 ? r with { Intent = RegionIntent.Retire, Backup = null, BackupSynced = false }
                 : r),
             MeshCommand.Stay c => Change(c.Region, c.Epoch, r => r with { Intent = RegionIntent.None }),
@@ -271,7 +272,7 @@ internal sealed partial record MeshState
     };
 
     private static bool CanBeReshaped(RegionRecord region) =>
-        region is { Open: true, BackupSynced: true, OwnerGone: false, IsAsked: false };
+        region is { IsUncontested: true, BackupSynced: true, OwnerGone: false, IsAsked: false };
 
     /// <summary>Only who lives has what it released.</summary>
     private bool CanBeReplaced(RegionRecord region) =>

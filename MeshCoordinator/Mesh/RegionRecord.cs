@@ -49,8 +49,18 @@ internal sealed record RegionRecord
     /// <summary>Whether something is planned with it that its owner has to do.</summary>
     public bool IsAsked => Intent != RegionIntent.None;
 
-    /// <summary>Whoever held an epoch since the last opened one and has neither released nor been proven dead. Empty while open.</summary>
+    /// <summary>The owners of earlier epochs that may still hold a lease. An open region has them only after an early promotion.</summary>
     public ImmutableArray<FormerOwner> FormerOwners { get; init; } = [];
+
+    /// <summary>Open, and without former owners. Only then may a split, merge or deactivation replace this record (rule L10).</summary>
+    public bool IsUncontested => Open && FormerOwners.IsEmpty;
+
+    /// <summary>
+    /// Whether a server could open the next epoch at once (rule L10): it is the in-sync replica, so no former owner can make anything
+    /// durable that it lacks. That does not hold for the target of another migration.
+    /// </summary>
+    public bool OpensEarlyFor(IncarnationId next) =>
+        Open && BackupSynced && Backup?.Incarnation == next && TakeOverBy(next).Stranger is null;
 
     /// <summary>The command that gives the region to a server. An epoch that is reserved for another one is skipped, and that one is waited for.</summary>
     public MeshCommand.TakeOver TakeOverBy(IncarnationId next) => Reservation is { } reserved && reserved.Incarnation != next

@@ -143,5 +143,5 @@ internal sealed partial class MeshPlan
     private bool IsLeaving(RegionRecord region) =>
         region.Intent == RegionIntent.Retire || _replicas.Of(region.Id) is { Reason: PlanReason.Quiet };
 
-    private bool MayRetire(RegionRecord region) => region is { Open: true, IsAsked: false } && reports.Held(region) is { Players: 0 };
+    private bool MayRetire(RegionRecord region) => region is { IsUncontested: true, IsAsked: false } && reports.Held(region) is { Players: 0 };
 }

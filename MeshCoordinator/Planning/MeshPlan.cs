@@ -38,9 +38,11 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 case ServerState.Ready or ServerState.Draining when IsMissed(server.Incarnation):
                     Do(new MeshCommand.SetState(server.Incarnation, ServerState.Suspect), PlanReason.Silence);
                     break;
-                case ServerState.Suspect when report is not null && reports.IsRecent(server.Incarnation, now) &&
-                    !reports.Faults.IsDown(server.Incarnation):
-                    var next = drained || report.Draining ? ServerState.Draining : ServerState.Ready;
+                case ServerState.Ready or ServerState.Draining when reports.Witnesses.Miss(server, now):
+                    Do(new MeshCommand.SetState(server.Incarnation, ServerState.Suspect), PlanReason.Vanished);
+                    break;
+                case ServerState.Suspect when now - report?.At < Witnesses.SilenceMin && !reports.Faults.IsDown(server.Incarnation):
+                    var next = drained || report!.Draining ? ServerState.Draining : ServerState.Ready;
                     Do(new MeshCommand.SetState(server.Incarnation, next), PlanReason.HeardAgain);
                     break;
                 case ServerState.Ready when drained || report is { Draining: true }:
@@ -105,11 +107,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 continue;
             }
 
-            // Without release or proof of death the region cannot open before its fence stands, and the silent owner may still be acting.
-            if (!region.OwnerGone && (!reports.FencesWritable || reports.IsDatabaseInDoubt))
-                continue;
-
-            if (!IsBackupAwaited(region) && Successor(region) is { } successor && (region.OwnerGone || !IsAboutToExit(successor)))
+            if (!IsBackupAwaited(region) && Successor(region) is { } successor && (region.OwnerGone || MayReplaceSilent(region, successor)))
                 Do(region.TakeOverBy(successor.Server.Incarnation), region.Id, PlanReason.OwnerGone);
         }
     }
@@ -150,6 +148,15 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             else if (current is null ? region.Backup is not null : IsExiting(region.Backup) && !IsExiting(region.Owner) && CanPrepare(region))
                 ChangeReplica(region, null, PlanReason.BackupMissing);
         }
+    }
+
+    // The silent owner may still be acting, so it is replaced only by a server that can go on: without the database, that is the heir.
+    private bool MayReplaceSilent(RegionRecord region, ServerShare successor)
+    {
+        var hasDatabase = reports.FencesWritable && !reports.IsDatabaseInDoubt;
+        return !IsAboutToExit(successor) && (region.OpensEarlyFor(successor.Server.Incarnation)
+            ? hasDatabase || reports.Witnesses.HasHeirWaiting(region)
+            : hasDatabase && !reports.Witnesses.IsOnlySuspected(_state.Find(region.Owner.Incarnation), now));
     }
 
     // The former owner that drains is all that the new one has to lean on until it acts: only then does somebody else become the backup.
@@ -217,8 +224,9 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         // An owner that is not heard may have crashed, and a stalled one may hang, though neither is a suspect yet. Only the in-sync
         // replica could then open the region without the journal.
         var before = _state.Regions.GetValueOrDefault(region);
-        if (command is MeshCommand.SetBackup && before is { BackupSynced: true } &&
-            (!reports.IsRecent(before.Owner.Incarnation, now) || reports.Of(before.Owner.Incarnation)!.IsStalled))
+        if (command is MeshCommand.SetBackup && before is { BackupSynced: true, Backup: { } replica } &&
+            (!reports.IsRecent(before.Owner.Incarnation, now) || reports.Of(before.Owner.Incarnation)!.IsStalled ||
+                MayHaveVanishedWith(before.Owner, replica)))
             return;
 
         if (!Do(command, reason))
@@ -229,6 +237,10 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         if (_state.Regions.TryGetValue(region, out var after))
             Count(after, 1);
     }
+
+    // An early suspicion comes while the last heartbeat of a server that vanished at the same moment still looks recent.
+    private bool MayHaveVanishedWith(Holder owner, Holder replica) => _state.Find(replica.Incarnation) is { State: ServerState.Suspect } &&
+        reports.Of(owner.Incarnation)?.At - reports.Of(replica.Incarnation)?.At < Witnesses.SilenceMin;
 
     private double Count(RegionRecord region, int sign)
     {

@@ -44,6 +44,8 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Includes what this coordinator heard before its election.</summary>
     public NamedLeases NamedLeases { get; init; } = new();
 
+    public Witnesses Witnesses => field ??= new(this);
+
     /// <summary>Which servers reach the database.</summary>
     public DatabaseContacts Database { get; } = new();
 
@@ -133,6 +135,12 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         // What the owner has reported so far is about a former replica, even if that is the same server.
         foreach (var command in round.Commands.OfType<MeshCommand.SetBackup>())
             _replicaSince.Remove(command.Region);
+
+        foreach (var (command, reason) in round.Changes)
+        {
+            if (reason == PlanReason.Vanished && command is MeshCommand.SetState suspicion)
+                Witnesses.Suspected(state.Names[suspicion.Incarnation], now);
+        }
 
         foreach (var command in round.Commands.OfType<MeshCommand.Deactivate>())
         {
@@ -320,8 +328,7 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
     // Gossip can take seconds to probe a member, so the replicas of its regions know better.
     private bool AnswersOthers(IncarnationId incarnation, TimeSpan now) =>
-        Gossip.GetValueOrDefault(incarnation.Value) is { State: GossipState.Alive } &&
-        !_servers.Values.Any(report => report.SilentOwners.Contains(incarnation) && IsRecent(report.Incarnation, now));
+        Gossip.GetValueOrDefault(incarnation.Value) is { State: GossipState.Alive } && !Witnesses.Against(incarnation, now).Any();
 
     private void Hear(IncarnationId owner, HeldReport held, TimeSpan at)
     {

@@ -56,4 +56,7 @@ internal enum PlanReason
 
     /// <summary>The region, or another one of its server, keeps holding up the ticks.</summary>
     Costly,
+
+    /// <summary>Neither the leader nor a replica has heard the server for a moment.</summary>
+    Vanished,
 }

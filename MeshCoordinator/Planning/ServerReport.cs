@@ -36,8 +36,8 @@ internal sealed record ServerReport(
     /// <summary>Names of the servers that it cannot replicate to.</summary>
     public ImmutableArray<string> Unreachable { get; init; } = [];
 
-    /// <summary>Owners of regions with players, whose logs it replicates but has stopped receiving.</summary>
-    public ImmutableArray<IncarnationId> SilentOwners { get; init; } = [];
+    /// <summary>Owners of regions with players, which it replicates but has stopped hearing.</summary>
+    public ImmutableArray<SilentOwner> SilentOwners { get; init; } = [];
 
     /// <summary>Frames to pass on, each with its recipient.</summary>
     public ImmutableArray<RelayFrame> Relay { get; init; } = [];

@@ -103,7 +103,7 @@ internal static class MeshRequests
             Contents = [.. request.Regions.Select(one => (Region(one.Region), one.Drops, one.Structures, one.GameEntities))],
             Database = Enum.IsDefined(request.Database) ? (DatabaseContact)request.Database : DatabaseContact.Unknown,
             Unreachable = [.. request.Unreachable.Take(MeshLimits.ServersMax).Select(Name)],
-            SilentOwners = [.. request.SilentOwners.Take(MeshLimits.ServersMax).Select(Incarnation)],
+            SilentOwners = [.. request.SilentOwners.Take(RegionsMax).Select(Silent)],
             Relay = [.. request.Relay.Take(RelayedMax).Select(Relayed)],
             Zone = Encoding.UTF8.GetByteCount(request.Zone) <= MeshLimits.NameBytesMax ? request.Zone
                 : Refuse<string>($"The zone name is longer than {MeshLimits.NameBytesMax} bytes."),
@@ -180,6 +180,9 @@ internal static class MeshRequests
     private static RelayFrame Relayed(Wire.RelayedFrame frame) => frame.Payload.Length <= RelayedBytesMax
         ? new RelayFrame(Name(frame.Server), frame.Payload.Memory)
         : Refuse<RelayFrame>($"A relayed frame is longer than {RelayedBytesMax} bytes.");
+
+    private static SilentOwner Silent(Wire.SilentOwner silent) =>
+        new(Incarnation(silent.Incarnation), Region(silent.Region), Duration(silent.Milliseconds), silent.Heir);
 
     private static HeldReport Held(Wire.HeldRegion held) => new(
         Region(held.Region), held.Epoch, held.Players, held.SyncedBackup.IsEmpty ? default : Incarnation(held.SyncedBackup),

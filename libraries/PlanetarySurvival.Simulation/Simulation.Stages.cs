@@ -36,6 +36,7 @@ public sealed partial class Simulation
     private readonly TerrainStage _generation;
     private readonly SnapshotStage _snapshots;
     private readonly ReplicaProtocol _replication;
+    private readonly OwnerWatch _owners;
     private readonly SaveSchedule _saves;
     private readonly DatabaseWatch _database;
     private readonly HandOvers _handOvers;
@@ -88,6 +89,7 @@ public sealed partial class Simulation
 
         // Replication and Ownership
         _replication = new ReplicaProtocol(context, regions, terrain);
+        _owners = new OwnerWatch(context, regions, _replication);
         _saves = new SaveSchedule(context, regions, terrain, players);
         var checkpointRequests = new CheckpointRequests(context, regions, _saves);
         _database = new DatabaseWatch(context, regions, _saves);
@@ -141,13 +143,13 @@ public sealed partial class Simulation
             context, regions, players, _sessions, access, _chat.Filters, teleports, networks, contents, _game, Messages, deadlines,
             subscriptions);
         _board = new StatusBoard(
-            context, regions, terrain, players, _sessions, _replication, handOver, _handOvers, _migrationTarget, relay, transferLinks,
-            deadlines, _database, _loading);
+            context, regions, terrain, players, _sessions, _replication, _owners, handOver, _handOvers, _migrationTarget, relay,
+            transferLinks, deadlines, _database, _loading);
         Backlog = new Backlog(context, regions);
         IFrameReceiver[] receivers =
         [
             _sessions, Transfers, transferLinks, teleports, _ghosts, _entityLists, _entities, _copies, _feeds, _replication,
-            checkpointRequests, migrationSource, _migrationTarget, _chat, RemoteActions,
+            _owners, checkpointRequests, migrationSource, _migrationTarget, _chat, RemoteActions,
         ];
         foreach (var receiver in receivers)
             receiver.Register(context.Frames);
@@ -164,7 +166,7 @@ public sealed partial class Simulation
             // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
             _replication.Flush, NoteSafeStates, Transfers.Source.SendDurableCloses, _ghosts.Step, _entityLists.Step, _entities.Step,
             _feeds.Step, _sessions.Step, _chat.Step, SendSnapshots, updates.Step, _generation.Step, _migrationTarget.Step,
-            migrationSource.Step, idleRegions.FindIdle, FollowMap, _board.Step,
+            migrationSource.Step, idleRegions.FindIdle, FollowMap, _owners.Step, _board.Step,
         ];
     }
 

@@ -106,6 +106,7 @@ public sealed partial class Simulation
         Context.Peers[peer] = peerIncarnation;
         Regions.WakeAll();
         _replication.PeerUp(peer);
+        _owners.Heard(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
         _entityLists.PeerUp();
@@ -127,6 +128,7 @@ public sealed partial class Simulation
         if (!Context.Peers.TryGetValue(peer, out var linked) || linked != peerIncarnation)
             return;
 
+        _owners.Heard(peer);
         Context.Frames.Receive(peer, frame);
         FollowMap();
     }
@@ -220,9 +222,7 @@ public sealed partial class Simulation
     /// <summary>The process is about to go: peers and clients are told. No tick follows.</summary>
     public void Shutdown()
     {
-        foreach (var peer in Context.Peers.Keys)
-            Output.Send(peer, new ServerStopped(), Deadline.None);
-
+        _replication.AnnounceStop();
         _sessions.Shutdown();
     }
 

@@ -22,6 +22,9 @@ internal sealed class AgreedLog(Timeline time, Network network, Rule without, ul
     /// <summary>After everything that was committed.</summary>
     public MeshState Committed => _states[^1];
 
+    /// <summary>Raised with the state after each entry.</summary>
+    public event Action<MeshState>? Agreed;
+
     /// <summary>The mesh that this log is of.</summary>
     public Guid Mesh { get; set; } = new(1, 0, 0, new byte[8]);
 
@@ -149,6 +152,7 @@ internal sealed class AgreedLog(Timeline time, Network network, Rule without, ul
         var before = Committed;
         _states.Add(before.Apply(commands));
         _agreedAt.Add(time.Now);
+        Agreed?.Invoke(Committed);
         if (time.Story is not null && !ReferenceEquals(before, Committed))
             time.Tell($"committed, revision {Committed.Revision}: {string.Join("; ", commands)}");
 

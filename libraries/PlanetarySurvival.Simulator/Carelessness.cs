@@ -13,6 +13,7 @@ internal static class Carelessness
         if (PeerFrames.Read<ReplicaLog>(frame, out var entries) is var (_, region, epoch, number, _))
         {
             var isAnswered = mesh.Lacks(Rule.SafeAtTheBackup) ||
+                (mesh.Lacks(Rule.ReplacedOwnerWaits) && mesh.Map.Regions.GetValueOrDefault(region)?.Epoch > epoch) ||
                 (mesh.Lacks(Rule.IntentIsSafe) && Has(entries, LogEntryKind.Intent, region, epoch)) ||
                 (mesh.Lacks(Rule.ArrivalIsSafe) && HasArrival(mesh, entries));
             return isAnswered ? PeerFrames.ToBytes(new ReplicaAnswer(region, epoch, number, NeedsCopy: false)) : null;

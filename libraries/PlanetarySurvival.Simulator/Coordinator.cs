@@ -172,12 +172,12 @@ internal sealed class Coordinator : Process
         if (_leader.ShouldResign())
             _mesh.Resign(this);
         var commands = _leader.Round();
-        if (_mesh.Lacks(Rule.WaitBeforeOpening) && _log.Leading is not null)
-            commands.AddRange(_log.Applied.Regions.Values.Where(region => !region.Open).Select(region => new MeshCommand.Open(region.Id, region.Epoch)));
-        if (_mesh.Lacks(Rule.ReservedEpochIsSkipped))
-            commands = commands.ConvertAll(command => command is MeshCommand.TakeOver next ? AtNextEpoch(next) : command);
-        if (_mesh.Lacks(Rule.ReplicaIsKept))
-            _desk.TryLead((_, memory, _) => commands.AddRange(memory.Reports.Changes.All.Select(Unprepared)));
+        _desk.TryLead((state, memory, now) =>
+        {
+            LeaderMutations.Apply(_mesh, commands, state, memory.Reports, now);
+            foreach (var suspicion in commands.OfType<MeshCommand.SetState>().Where(command => command.State == ServerState.Suspect))
+                _mesh.Observer.Promotions.Suspects(memory.Reports, state.Find(suspicion.Incarnation)!, now);
+        });
         if (commands.Count == 0)
             return;
 
@@ -190,12 +190,6 @@ internal sealed class Coordinator : Process
             Wake();
         });
     }
-
-    private MeshCommand.TakeOver AtNextEpoch(MeshCommand.TakeOver command) => command with { Epoch = Known.Regions[command.Region].Epoch + 1, Stranger = null };
-
-    private static MeshCommand Unprepared(MeshCoordinator.Planning.ReplicaChange change) => change is { Next: null, Reason: PlanReason.Quiet }
-        ? new MeshCommand.Retire(change.Region, change.Epoch)
-        : new MeshCommand.SetBackup(change.Region, change.Epoch, change.Next?.Incarnation);
 
     private void KeepWorldTime()
     {

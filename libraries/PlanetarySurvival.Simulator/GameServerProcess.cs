@@ -7,6 +7,7 @@ using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Status;
 using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 
@@ -123,7 +124,13 @@ internal sealed partial class GameServerProcess : Process
     {
         _fromPeers.Enqueue(() =>
         {
-            if (_links.GetValueOrDefault(peer.Name) == link)
+            if (_links.GetValueOrDefault(peer.Name) != link)
+                return;
+
+            var replaced = PeerFrames.Read<OwnerReplaced>(frame, out _);
+            if (replaced is not null)
+                _mesh.Observer.Promotions.Told(this, replaced.Value);
+            if (replaced is null || !_mesh.Lacks(Rule.ReplacedOwnerStops))
                 _simulation.PeerMessage(peer.Name, peer.Incarnation, frame);
         });
         if (_isWoken || !Simulation.IsUrgent(frame))

@@ -20,6 +20,8 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
     private readonly Dictionary<TransferId, bool> _outcomes = [];
     private readonly HashSet<TransferId> _closed = [];
 
+    public EarlyPromotions Promotions => field ??= new(time, Fail, count);
+
     /// <summary>The first thing that must not be.</summary>
     public string? Violation { get; private set; }
 
@@ -136,9 +138,13 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
             count?.Invoke(commit.Entity.HasBody ? "commits of game entities between servers" : "commits of messages between servers");
     }
 
-    /// <summary>I1: once somebody acted at a higher epoch, nobody acts at a lower one, and an epoch has one owner.</summary>
+    /// <summary>
+    /// I1: an epoch has one owner, and once a server has acted at a higher epoch, none acts at a lower one. A former owner that the map
+    /// still lists is the exception, and <see cref="PlayerLedger"/> checks that it makes nothing durable.
+    /// </summary>
     private void Acts(GameServerProcess server, RegionId region, ulong epoch, long leftAt)
     {
+        Promotions.Acts(server, region, epoch, leftAt);
         var reigns = _reigns.GetOrAdd(region);
         var own = reigns.Find(reign => reign.Epoch == epoch);
         foreach (var (shared, others) in _reigns)
@@ -148,7 +154,10 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
 
             foreach (var reign in others)
             {
-                if (reign != own && (reign.Epoch > epoch ? reign.FirstAt < leftAt : reign.LastAt > leftAt))
+                var overlaps = reign.Epoch > epoch
+                    ? reign.FirstAt < leftAt && !Promotions.MayOverlap(region, epoch, server, leftAt)
+                    : reign.LastAt > leftAt && !Promotions.MayOverlap(shared, reign.Epoch, reign.Owner, reign.LastAt);
+                if (reign != own && overlaps)
                     Fail($"I1: {server.Name} acts for {region} at epoch {epoch}, and {reign.Owner.Name} does so for {shared} at {reign.Epoch}");
             }
         }
@@ -232,7 +241,8 @@ internal sealed class Observer(Timeline time, Action<string>? count = null)
                     own = stay;
                 else if (stay.First.PlayerEpoch == snapshot.PlayerEpoch && stay.First.Region.Around(0) != snapshot.Region.Around(0))
                     observer.Lost($"I2: {player.Name} is in {stay.First.Region} and in {snapshot.Region} at its epoch {snapshot.PlayerEpoch}");
-                else if (IsBefore(snapshot, stay.First) && leftAt > stay.FirstAt && snapshot.AppliedInput > stay.First.AppliedInput)
+                else if (IsBefore(snapshot, stay.First) && leftAt > stay.FirstAt && snapshot.AppliedInput > stay.First.AppliedInput &&
+                    !observer.Promotions.MayOverlap(snapshot.Region, snapshot.RegionEpoch, server, leftAt))
                     observer.Lost(
                         $"I2: {server.Name} applies input {snapshot.AppliedInput} of {player.Name} at its epoch {snapshot.PlayerEpoch} " +
                         $"after {stay.First.PlayerEpoch} began");

@@ -24,7 +24,11 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
     public void Rebase()
     {
         foreach (var account in _accounts.Values)
-            (account.FirstEpoch, account.Acknowledged) = (0, 0);
+        {
+            account.FirstEpoch = 0;
+            account.Acknowledged = 0;
+            account.Newest = default;
+        }
     }
 
     /// <summary>A trade is logged in the middle of a tick, so the log has states that <see cref="Check"/> does not see.</summary>
@@ -90,10 +94,27 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
             if (player is not { Region.IsAuthoritative: true, IsVisible: true, IsFrozen: false })
                 continue;
 
+            if ((player.Epoch, player.Region.Epoch).CompareTo(account.Newest.Authority) < 0)
+            {
+                CheckReplaced(server, player, account);
+                continue;
+            }
+
             if (!copy.IsChecked)
                 Begin(server, player, account, copy);
             if (player.Epoch >= account.FirstEpoch)
                 account.Acknowledged = Math.Max(account.Acknowledged, player.SafeInput);
+        }
+    }
+
+    // A replaced owner may run on for a moment (rule L10).
+    private void CheckReplaced(GameServerProcess server, Player player, Account account)
+    {
+        if (player.Epoch >= account.FirstEpoch && player.SafeInput > account.Newest.FirstInput)
+        {
+            observer.Lost(
+                $"I3: the replaced {server.Name} acknowledges input {player.SafeInput} of player {player.Id}, " +
+                $"who has gone on elsewhere from input {account.Newest.FirstInput}");
         }
     }
 
@@ -125,6 +146,7 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
         }
 
         account.States.Add(first);
+        account.Newest = ((player.Epoch, player.Region.Epoch), first.Applied);
         if (first.Applied == 0 && first.Epoch > account.FirstEpoch)
             (account.FirstEpoch, account.Acknowledged) = (first.Epoch, 0);
     }
@@ -158,6 +180,9 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
         public ulong FirstEpoch { get; set; }
 
         public uint Acknowledged { get; set; }
+
+        /// <summary>The player's and the region's epoch of the last copy that has begun, and the input that it began with.</summary>
+        public ((ulong Player, ulong Region) Authority, uint FirstInput) Newest { get; set; }
     }
 
     private sealed class Copy(State first, int statesBefore)

@@ -21,7 +21,7 @@ internal enum Rule
     /// <summary>L2: a leader answers only after a quorum round.</summary>
     ReadBarrier,
 
-    /// <summary>L4: a region that was taken over opens when nobody can be acting for it any more.</summary>
+    /// <summary>L4, L10: a cold region opens when no former owner can be acting for it any more.</summary>
     WaitBeforeOpening,
 
     /// <summary>L5: silence is no proof of death.</summary>
@@ -110,4 +110,19 @@ internal enum Rule
 
     /// <summary>L9: a mesh that has been replaced raises no fence, and stands down.</summary>
     ReplacedMeshStandsDown,
+
+    /// <summary>L10: a replica's word alone does not make its owner a suspect.</summary>
+    TwoWitnesses,
+
+    /// <summary>L10: a cold opening also waits for an owner that an early promotion has replaced.</summary>
+    FormerOwnerStaysListed,
+
+    /// <summary>L10: a replaced owner acknowledges nothing on its journal alone.</summary>
+    ReplacedOwnerWaits,
+
+    /// <summary>L10: an owner stops when a peer tells it that it is replaced.</summary>
+    ReplacedOwnerStops,
+
+    /// <summary>L10: a server is suspected early once a minute at most.</summary>
+    SuspicionIsLimited,
 }

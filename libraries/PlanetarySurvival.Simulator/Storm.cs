@@ -29,6 +29,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
         Action[] all =
         [
             KillServer, KillServer, KillSeveral, FailJournal, SlowDisks, Terminate, LimitPlayers, Drain, BreakHandOver, BreakHandOver,
+            SuspectFalsely, SuspectFalsely,
             HoldUp, StopLong, Part, CutServers, CutServers, CutServersForGood, BreakLinks, RefuseLinks, CutFromCoordinator, CutFromCoordinators,
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
             CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport, Grant, Grant,
@@ -186,11 +187,11 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
 
     public void CutFromCoordinators() => CutFromCoordinators(AnyServer(), Lasting(2 * Second, 9 * Second));
 
-    /// <summary>A server reaches only its clients and peers, so nothing but the clock ends its leases.</summary>
+    /// <summary>A server reaches only its clients, so nothing but the clock ends its leases.</summary>
     public void Isolate()
     {
         var server = AnyServer();
-        CutFromCoordinators(server, 3 * Second);
+        Silence(server, _mesh.Servers.Values, 3 * Second);
         if (_mesh.Database.CutOff.Add(server.Name))
             _time.After(Lasting(3 * Second, 4 * Second), () => _mesh.Database.CutOff.Remove(server.Name));
     }

@@ -47,7 +47,13 @@ internal static class Swarm
         Action[] faults = without switch
         {
             Rule.ProofOfDeath => [s.StopLong, s.Relog, s.Relog],
-            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ReadBarrier or Rule.WaitBeforeOpening or Rule.HeirIsAsked => [s.Relog],
+            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ReadBarrier or Rule.HeirIsAsked => [s.Relog],
+            Rule.WaitBeforeOpening => [s.SilenceOwnerWithoutReplica],
+            Rule.TwoWitnesses => [s.CutServers],
+            Rule.FormerOwnerStaysListed => [s.KillPromoted],
+            Rule.ReplacedOwnerWaits => [s.SilenceOwner],
+            Rule.ReplacedOwnerStops => [s.DelayOwner],
+            Rule.SuspicionIsLimited => [s.Drain, s.HoldUp, s.HoldUp, s.SuspectFalsely],
             Rule.LeaseIsNamed => [s.Isolate],
             Rule.HandOverIsAwaited => [s.Drain],
             Rule.ReservedEpochIsSkipped or Rule.HandOverIsConfirmed => [s.LoseSuccessor],
@@ -61,7 +67,7 @@ internal static class Swarm
             Rule.None => [],
             _ => [s.CutServers, s.CutServers, s.KillServer],
         };
-        if (without is Rule.ReadBarrier or Rule.WaitBeforeOpening)
+        if (without is Rule.ReadBarrier)
             s.Part();
         if (without is Rule.CountFromSending or Rule.DeadlineOfOutput)
             s.StopUntilReplaced(inTick: without is Rule.DeadlineOfOutput);

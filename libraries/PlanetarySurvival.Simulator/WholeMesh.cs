@@ -62,6 +62,7 @@ internal sealed partial class WholeMesh
         _lingerSeconds = Time.Chance(0.5) ? 1 : 30;
         Database = replacedBy?.Database ?? new Database(Time, Observer, without);
         _log = new AgreedLog(Time, Network, without, generation: script is null ? 1ul : 0);
+        _log.Agreed += Observer.Promotions.Committed;
         Coordinators = [.. Enumerable.Range(0, CoordinatorCount).Select(i => new Coordinator(this, Time, _log.Add($"mesh-coordinator-{i}"), Database))];
         if (_isReplaced)
             return;

@@ -54,15 +54,18 @@ internal sealed class DelayBook(TimeSpan warmAfter)
     /// <summary>Notes silences and deaths, and once a second returns the servers whose newest delay makes them the worst.</summary>
     /// <param name="state">The committed state.</param>
     /// <param name="isExplained">Whether the end of a process is known to be no fault of its machine.</param>
+    /// <param name="isOnlySuspected">Whether a server was suspected early, which may be wrong and does not count (rule L10).</param>
     /// <param name="hasRoom">Whether a server could take more regions.</param>
     /// <param name="now">The leader's clock.</param>
-    public List<DelayFinding> Step(MeshState state, Func<IncarnationId, bool> isExplained, Func<string, bool> hasRoom, TimeSpan now)
+    public List<DelayFinding> Step(
+        MeshState state, Func<IncarnationId, bool> isExplained, Func<ServerRecord, bool> isOnlySuspected, Func<string, bool> hasRoom, TimeSpan now)
     {
         foreach (var (name, server) in state.Servers)
         {
             if (!_servers.TryGetValue(name, out var history))
                 _servers.Add(name, history = new History { Incarnation = server.Incarnation, IsDown = !server.IsLive });
-            Watch(history, server, isExplained, now);
+            if (history.IsDown || !isOnlySuspected(server))
+                Watch(history, server, isExplained, now);
         }
 
         if ((long)now.TotalSeconds == _second)

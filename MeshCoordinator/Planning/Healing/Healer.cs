@@ -98,7 +98,8 @@ internal sealed class Healer
     /// <summary>Runs before each round of the planner. The commands reopen at most one part, and isolate at most one.</summary>
     public (HealingMeasures Measures, IReadOnlyList<MeshCommand> Commands) Step(MeshState state, TimeSpan now)
     {
-        foreach (var finding in _delays.Step(state, IsExplained, name => HasRoom(name, state), now))
+        var findings = _delays.Step(state, IsExplained, server => _reports.Witnesses.IsOnlySuspected(server, now), name => HasRoom(name, state), now);
+        foreach (var finding in findings)
         {
             if (CanSpare(Subject.Server(finding.Server), state, now))
                 _exclusions.Exclude(Subject.Server(finding.Server), finding.Reason, finding.Evidence, now, atLeast: 2 * finding.Interval);

@@ -108,6 +108,9 @@ internal sealed class TickContext(string server, Guid incarnation, Planet planet
     /// <summary>Whether a region is open, and its owner is linked.</summary>
     public bool Reaches([NotNullWhen(true)] RegionView? region) => region is { Open: true, Owner: { } owner } && IsLinked(owner);
 
+    /// <summary>Whether a peer's frame has named a later epoch of a region's space. Its owner then stops (rule L10).</summary>
+    public bool HasHeardOfLater(RegionId region, ulong epoch) => _knownEpochs.Of(region) > epoch;
+
     /// <summary>Remembers that an epoch of a region exists, and says whether it is not lower than any known one of that space (invariant I4).</summary>
     public bool IsCurrent(RegionId region, ulong epoch)
     {

@@ -58,7 +58,7 @@ internal sealed class RegionAssignment(
         var replica = replication.Take(view);
         if (previous?.Owner is { } previousOwner)
             region.Opening.PreviousOwner = new Inheritance(previousOwner, context.Tick, replica?.HeardTick, WasReleased(previous, view));
-        region.Durability.IsHeir = replica is not null && replication.IsHeirOf(view);
+        region.Durability.IsHeir = replica is not null && replication.IsHeirOf(view.Region, view.Epoch - 1);
         isolation.Open(region, replica);
     }
 
@@ -72,8 +72,8 @@ internal sealed class RegionAssignment(
         region.Lease.End();
         var next = context.Map.Region(region.Id);
 
-        // This server was replaced while it was silent. Without a release, its successor would wait for the database and for the lease to expire (rule L4).
-        if (next is { Open: false } && next.Epoch > region.Epoch)
+        // This server was replaced while it was silent. Without a release, it stays listed until its lease has expired (rules L4, L10).
+        if (next?.Epoch > region.Epoch && !(next.Open && region.Lifecycle.IsLogClosed))
             context.Output.Requests.Add(new ReleaseRegion(region.Id, region.Epoch));
 
         if (next is null ? region.Lifecycle.IsLogClosed && context.Map.Epochs.Of(region.Id) > region.Epoch : IsStateNeeded(region, next))

@@ -55,6 +55,8 @@ internal sealed class OwnedRegion : PartHolder
 
     public void BeginTick(long nowMicroseconds)
     {
+        if (Context.HasHeardOfLater(Id, Epoch))
+            Lease.End();
         Lease.Check(nowMicroseconds);
         Lifecycle.BeginTick();
         Durability.BeginTick();

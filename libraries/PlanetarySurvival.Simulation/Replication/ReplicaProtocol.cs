@@ -11,7 +11,7 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
     private const uint MapAgeTicksMax = 3 * ProtocolLimits.TickRate;
 
     /// <summary>States of players go into the log 30 times a second; what must not wait is logged at once.</summary>
-    private const uint TicksPerState = 3;
+    public const uint TicksPerState = 3;
 
     /// <summary>Copies of terrain pause while a link has this much queued: an eighth of what would break it.</summary>
     private const int BacklogBytesMax = 1 << 20;
@@ -27,6 +27,9 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
 
     // The epochs whose checkpoints name this process as their heir.
     private readonly Dictionary<RegionId, ulong> _heirOf = [];
+
+    // The last epoch of each active region that this process has opened from its replica.
+    private readonly Dictionary<RegionId, ulong> _promotedAt = [];
 
     // By name, the incarnations of peers that announced their last tick. They can never be promoted.
     private readonly Dictionary<string, Guid> _stoppedPeers = new(StringComparer.Ordinal);
@@ -54,6 +57,9 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
         }
     }
 
+    /// <summary>The complete copies of other servers' regions.</summary>
+    public Dictionary<RegionId, Replica>.ValueCollection Replicas => _replicas.Values;
+
     /// <summary>The regions that <see cref="ExpectsPromotion"/> is about.</summary>
     public IEnumerable<RegionId> Expected => _replicas.Where(replica => Expects(replica.Key, replica.Value)).Select(replica => replica.Key);
 
@@ -68,25 +74,25 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
         frames.On<ReplicaAnswer>(OnReplicaAnswer);
         frames.On<HeirNamed>(OnHeirNamed);
         frames.On<ServerStopped>(OnServerStopped);
+        frames.On<OwnerReplaced>(OnOwnerReplaced);
         frames.On<Hurry>(static (_, in _) => { });
     }
 
-    /// <summary>The owners that have sent no log for half a second, although their players' states are logged 30 times a second.</summary>
-    public IReadOnlyList<Guid> SilentOwners()
+    /// <summary>
+    /// After the last tick. The peers go on without this replica, so one that it has replaced must first hear of that: it would otherwise
+    /// acknowledge through the database what the region's new owner lacks (rule L10).
+    /// </summary>
+    public void AnnounceStop()
     {
-        List<Guid>? silent = null;
-        foreach (var (id, replica) in _replicas)
+        foreach (var peer in context.Peers.Keys)
         {
-            var isSilent = replica.Players.Count > 0 && context.Tick - replica.HeardTick > ProtocolLimits.TickRate / 2;
-            if (isSilent && context.Map.Region(id) is { Owner: not null } view && view.Epoch == replica.Epoch &&
-                silent?.Contains(view.OwnerIncarnation) != true)
-                (silent ??= []).Add(view.OwnerIncarnation);
+            foreach (var (region, epoch) in _promotedAt)
+                context.Output.Send(peer, new OwnerReplaced(region, epoch - 1), Deadline.None);
+            context.Output.Send(peer, new ServerStopped(), Deadline.None);
         }
-
-        return silent ?? (IReadOnlyList<Guid>)[];
     }
 
-    private bool IsMigrating(Replica replica) => replica.Sealed && _heirOf.TryGetValue(replica.Region, out var epoch) && epoch == replica.Epoch;
+    private bool IsMigrating(Replica replica) => replica.Sealed && IsHeirOf(replica.Region, replica.Epoch);
 
     // Whether each owner that this server holds a replica for is linked. Every tick asks, so the owners are listed once for each map.
     private bool AreAllOwnersLinked()
@@ -136,6 +142,12 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
         {
             if (context.Map.Epochs.Of(id) > epoch)
                 _heirOf.Remove(id);
+        }
+
+        foreach (var id in _promotedAt.Keys)
+        {
+            if (context.Map.Region(id) is null)
+                _promotedAt.Remove(id);
         }
     }
 
@@ -188,14 +200,21 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
 
         _replicas.Remove(view.Region);
         _growing.Remove(view.Region);
+        _promotedAt[view.Region] = view.Epoch;
         return !view.Cold || (replica.IsOurs && replica.Epoch + 1 == view.Epoch) ? replica : null;
     }
 
     /// <summary>This server's complete copy of another's region at an epoch, or null.</summary>
     public Replica? Copy(RegionId region, ulong epoch) => _replicas.TryGetValue(region, out var replica) && replica.Epoch == epoch ? replica : null;
 
-    /// <summary>Whether the checkpoint of the epoch just before this one names this process as its heir.</summary>
-    public bool IsHeirOf(RegionView view) => _heirOf.TryGetValue(view.Region, out var epoch) && epoch + 1 == view.Epoch;
+    /// <summary>Whether the checkpoint of an epoch names this process as its heir.</summary>
+    public bool IsHeirOf(RegionId region, ulong epoch) => _heirOf.TryGetValue(region, out var named) && named == epoch;
+
+    private void OnOwnerReplaced(string from, in OwnerReplaced frame)
+    {
+        if (regions.Of(frame.Region) is { } region && region.Epoch <= frame.Epoch)
+            region.Lease.End();
+    }
 
     private void OnHeirNamed(string from, in HeirNamed frame)
     {
@@ -305,7 +324,10 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
         var reader = new WireReader(entries);
         using var visit = context.Trail.Enter(region);
         if (!context.IsCurrent(region, epoch))
+        {
+            context.Output.Send(peer, new OwnerReplaced(region, epoch), Deadline.None);
             return;
+        }
 
         var known = _replicas.GetValueOrDefault(region);
         if (known?.Epoch > epoch)

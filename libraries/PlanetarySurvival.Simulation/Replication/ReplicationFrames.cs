@@ -24,6 +24,28 @@ internal readonly record struct Hurry : IPeerFrame<Hurry>
     }
 }
 
+/// <summary>The owner of a region with players is running, and has had nothing else to send to its replica (rule L10).</summary>
+internal readonly record struct OwnerPulse : IPeerFrame<OwnerPulse>
+{
+    public static byte Kind => 42;
+
+    public static OwnerPulse Read(ref WireReader reader) => default;
+
+    public void Write(ref WireWriter writer)
+    {
+    }
+}
+
+/// <summary>The sender knows a later epoch of the region than this one, so the owners up to it must stop (rule L10).</summary>
+internal readonly record struct OwnerReplaced(RegionId Region, ulong Epoch) : IPeerFrame<OwnerReplaced>
+{
+    public static byte Kind => 43;
+
+    public static OwnerReplaced Read(ref WireReader reader) => new(reader.Region(), reader.UInt64());
+
+    public void Write(ref WireWriter writer) => writer.Put(Region).Put(Epoch);
+}
+
 /// <summary>The sender has run its last tick.</summary>
 internal readonly record struct ServerStopped : IPeerFrame<ServerStopped>
 {

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Status;
@@ -42,8 +43,8 @@ public sealed record SimulationStatus(
     /// <summary>Servers that this one cannot replicate to.</summary>
     public IReadOnlyList<string> Unreachable { get; init; } = [];
 
-    /// <summary>Incarnations whose regions with players this server replicates, and which have stopped sending their logs.</summary>
-    public IReadOnlyList<Guid> SilentOwners { get; init; } = [];
+    /// <summary>The regions with players that this server replicates, and whose owners it has stopped hearing.</summary>
+    internal IReadOnlyList<SilentOwner> SilentOwners { get; init; } = [];
 
     /// <summary>Isolated players who want to log in, each with the smallest region around it.</summary>
     internal IReadOnlyList<(PlayerId Player, RegionId Cell)> IsolatedLogins { get; init; } = [];

@@ -11,8 +11,8 @@ namespace PlanetarySurvival.Simulation.Status;
 /// <summary>Makes the <see cref="SimulationStatus"/> that the rest of the process reads.</summary>
 internal sealed class StatusBoard(
     TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, ClientSessions sessions,
-    ReplicaProtocol replication, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations, TransferRelay relay,
-    TransferLinks links, DeadlineWatch deadlines, DatabaseWatch database, RegionLoading loading)
+    ReplicaProtocol replication, OwnerWatch owners, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations,
+    TransferRelay relay, TransferLinks links, DeadlineWatch deadlines, DatabaseWatch database, RegionLoading loading)
 {
     /// <summary>A region is wanted while something is within so many metres of it: a little more than the border zone.</summary>
     private const int WantedMetres = RegionId.BorderZoneMetres + 50;
@@ -113,10 +113,10 @@ internal sealed class StatusBoard(
         foreach (var (player, _) in players.HandedOver)
             draft.Playing.Add(player);
         draft.Expected = IsRegionExpected || migrations.HasAny
-            ? [.. replication.Expected.Concat(Reshaped()).Select(region => (region, context.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
+            ? [.. ExpectedRegions().Select(region => (region, context.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
             : [];
         draft.Unreachable = _reachability.Unreachable();
-        draft.SilentOwners = replication.SilentOwners();
+        draft.SilentOwners = owners.Silent.Count == 0 ? [] : [.. owners.Silent];
         draft.IsolatedLogins = sessions.IsolatedLogins.Current();
         links.Collect(draft.Links);
         draft.Relay = relay.Current();
@@ -143,8 +143,10 @@ internal sealed class StatusBoard(
 
     // One that was given up stays until a map says what came of it: its parts may be ours again.
     private bool ExpectsRegion() =>
-        replication.ExpectsPromotion || handOvers.ConcernUs || migrations.AwaitsLease ||
+        replication.ExpectsPromotion || owners.ExpectsPromotion || handOvers.ConcernUs || migrations.AwaitsLease ||
         regions.Due.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
+
+    private IEnumerable<RegionId> ExpectedRegions() => replication.Expected.Concat(owners.Silent.Select(one => one.Region)).Concat(Reshaped());
 
     // The regions that replace those which were released for a split or merge.
     private IEnumerable<RegionId> Reshaped()

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Simulation.Ownership;
 using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.Simulation.Status;
@@ -39,7 +40,7 @@ internal sealed class StatusDraft
 
     public IReadOnlyList<string> Unreachable { get; set; } = [];
 
-    public IReadOnlyList<Guid> SilentOwners { get; set; } = [];
+    public IReadOnlyList<SilentOwner> SilentOwners { get; set; } = [];
 
     public IReadOnlyList<(PlayerId Player, RegionId Cell)> IsolatedLogins { get; set; } = [];
 

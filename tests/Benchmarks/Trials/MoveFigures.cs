@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Integration.Tests.Crashes;
@@ -23,6 +24,7 @@ internal sealed class MoveFigures(RunningMesh mesh)
     private static readonly TimeSpan StoppedFor = TimeSpan.FromSeconds(5);
 
     private readonly IReadOnlyList<HttpClient> _coordinators = MeshMap.Coordinators(mesh.App, 3);
+    private readonly Dictionary<string, long> _vanishedAt = [];
     private readonly List<(string Name, DateTimeOffset From, DateTimeOffset Until)> _steps = [];
 
     /// <summary>Exit code 0 if no input was lost.</summary>
@@ -60,7 +62,11 @@ internal sealed class MoveFigures(RunningMesh mesh)
         foreach (var service in phases.Contains("restart") ? services : [])
             await StepAsync($"restart {service}", () => mesh.RestartAsync(service, Patience));
         for (var i = 0; i < Vanishings && phases.Contains("vanish"); i++)
-            await StepAsync("vanish", async () => await VanishAsync(await FullestAsync()));
+        {
+            var server = await UntilNotLimitedAsync();
+            await StepAsync("vanish", () => VanishAsync(server));
+        }
+
         for (var i = 0; i < VanishingsWithLeader && phases.Contains("vanish-with-leader"); i++)
             await StepAsync("vanish with the leader", async () => await VanishAsync(await FullestAsync(), await LeaderAsync()));
     }
@@ -91,6 +97,22 @@ internal sealed class MoveFigures(RunningMesh mesh)
         await Task.Delay(StoppedFor);
         Array.ForEach(processes, process => RunningMesh.Signal(process, "CONT"));
         await Task.Delay(StoppedFor);
+    }
+
+    // A leader suspects each server early only once a minute.
+    private async Task<string> UntilNotLimitedAsync()
+    {
+        while (true)
+        {
+            var server = await FullestAsync();
+            if (!_vanishedAt.TryGetValue(server, out var at) || Stopwatch.GetElapsedTime(at) > TimeSpan.FromSeconds(61))
+            {
+                _vanishedAt[server] = Stopwatch.GetTimestamp();
+                return server;
+            }
+
+            await Task.Delay(Rest);
+        }
     }
 
     private async Task<string> LeaderAsync() => (await MeshMap.UntilAsync(_coordinators, map => map.IsSettled, Patience)).Self;

@@ -1,10 +1,19 @@
+using System.Diagnostics;
+
 namespace PlanetarySurvival.Integration.Tests.Crashes;
 
-/// <summary>Game servers that the coordinators took for dead although nobody had touched them.</summary>
+/// <summary>
+/// Game servers that the coordinators took for dead although nobody had touched them. An early suspicion that ends before the usual
+/// silence is only reported: any stall of 250 ms causes one, as when all processes start at once (rule L10).
+/// </summary>
 internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action<string> report)
 {
     private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>From an early suspicion to the usual one, with the default lease.</summary>
+    private static readonly TimeSpan EarlyBy = TimeSpan.FromMilliseconds(750);
+
+    private readonly Dictionary<string, long> _suspectSince = [];
     private readonly HashSet<string> _accused = [];
     private readonly HashSet<string> _hit = [];
 
@@ -24,17 +33,25 @@ internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action
                 if (await MeshMap.TryGetAsync(coordinator) is not { Leads: true } map)
                     continue;
 
-                foreach (var server in map.Servers.Where(server => server.State is "suspect" or "dead" && _accused.Add(server.Incarnation)))
-                {
-                    if (_hit.Contains(server.Incarnation))
-                        continue;
-
-                    Count++;
-                    report($"{DateTimeOffset.Now:HH:mm:ss} {server.Name} is alive but was declared {server.State}.");
-                }
+                foreach (var server in map.Servers.Where(server => !_hit.Contains(server.Incarnation)))
+                    Watch(server);
             }
 
             await Task.Delay(Every, CancellationToken.None);
         }
+    }
+
+    private void Watch(MeshMap.Server server)
+    {
+        if (server.State is not ("suspect" or "dead"))
+        {
+            _suspectSince.Remove(server.Incarnation);
+            return;
+        }
+
+        if (_suspectSince.TryAdd(server.Incarnation, Stopwatch.GetTimestamp()))
+            report($"{DateTimeOffset.Now:HH:mm:ss} {server.Name} is alive but was declared {server.State}.");
+        var isBeyondEarly = server.State == "dead" || Stopwatch.GetElapsedTime(_suspectSince[server.Incarnation]) >= EarlyBy;
+        Count += isBeyondEarly && _accused.Add(server.Incarnation) ? 1 : 0;
     }
 }

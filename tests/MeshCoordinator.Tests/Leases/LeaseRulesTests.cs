@@ -67,7 +67,7 @@ public sealed class LeaseRulesTests
     public void Both_waits_follow_the_lease_that_the_former_owner_named(double fencedAt, double opensAt)
     {
         var book = new LeaseBook(electedAt: TimeSpan.Zero);
-        book.Confirm(Given.Region, 10 * Second);
+        book.Confirm(Given.Region, 1, 10 * Second);
         book.AskFence(Given.Region, 2, fencedAt * Second);
         book.RaiseFence(Given.Region, 2, fencedAt * Second);
 
@@ -80,7 +80,7 @@ public sealed class LeaseRulesTests
     {
         var region = TakenOver();
         var book = new LeaseBook(electedAt: TimeSpan.Zero);
-        book.Confirm(Given.Region, 10 * Second);
+        book.Confirm(Given.Region, 1, 10 * Second);
         book.AskFence(Given.Region, 2, 11 * Second);
         Assert.False(book.MayOpen(region, 100 * Second));
 
@@ -112,8 +112,8 @@ public sealed class LeaseRulesTests
     {
         var region = TakenOver();
         var book = new LeaseBook(electedAt: TimeSpan.Zero);
-        book.Confirm(Given.Region.Child(5), 10 * Second);
-        book.Confirm(Given.Neighbour, 12 * Second);
+        book.Confirm(Given.Region.Child(5), 1, 10 * Second);
+        book.Confirm(Given.Neighbour, 1, 12 * Second);
         book.AskFence(Given.Region, 2, 10 * Second);
         book.RaiseFence(Given.Region, 2, 10 * Second);
 

@@ -30,6 +30,7 @@ internal static class AnyCommand
         Gen.Select(Region, Epoch, Incarnations, Gen.Bool, (r, e, i, stranger) =>
             (MeshCommand)new MeshCommand.TakeOver(r, e, i, stranger ? new FormerOwner(e - 1, i) : null)),
         Gen.Select(Region, Epoch, (r, e) => (MeshCommand)new MeshCommand.Open(r, e)),
+        Gen.Select(Region, Epoch, Incarnations, (r, e, i) => (MeshCommand)new MeshCommand.OpenEarly(r, e, i)),
         Gen.Select(Region, Epoch, Incarnations, Gen.Bool, (r, e, i, none) => (MeshCommand)new MeshCommand.SetBackup(r, e, none ? null : i)),
         Gen.Select(Region, Epoch, Incarnations, Gen.Bool, (r, e, i, synced) => (MeshCommand)new MeshCommand.SetSynced(r, e, i, synced)),
         Gen.Select(Region, Epoch, (r, e) => (MeshCommand)new MeshCommand.Move(r, e)),

@@ -90,7 +90,7 @@ public sealed class MeshStatePropertyTests
         region.Level == RegionId.LevelMax ? [region] : Enumerable.Range(0, 8).SelectMany(i => CellsOf(region.Child(i)));
 
     [Fact]
-    public void Whatever_is_commanded_owner_and_backup_are_different_servers_and_an_open_region_waits_for_nobody() =>
+    public void Whatever_is_commanded_owner_and_backup_are_different_servers_and_only_a_promoted_replica_runs_beside_former_owners() =>
         AnyCommand.Many.Sample(commands =>
         {
             var state = MeshState.Empty;
@@ -191,7 +191,7 @@ public sealed class MeshStatePropertyTests
     private static bool IsWrong(RegionRecord region) =>
         region.Backup?.Server == region.Owner.Server || (region.BackupSynced && region.Backup is null) ||
         (region.Intent is RegionIntent.Move or RegionIntent.Split or RegionIntent.Merge && !region.BackupSynced) ||
-        (region.Open && !region.FormerOwners.IsEmpty);
+        (region is { Open: true, FormerOwners.IsEmpty: false } && (region.Cold || region.Intent is not (RegionIntent.None or RegionIntent.Move)));
 
     private static IEnumerable<FormerOwner> Lost(RegionRecord old, RegionRecord region)
     {

@@ -280,7 +280,7 @@ public sealed class MeshPlannerTests
         reports.NamedLeases.Note(silent.Incarnation, TimeSpan.FromSeconds(1.5), TimeSpan.Zero);
         var due = TimeSpan.FromSeconds(seconds);
         var ofReplica = Given.Report(servers, Given.Incarnation(1), due);
-        reports.Observe(ofReplica with { SilentOwners = isMissedByReplica ? [silent.Incarnation] : [] });
+        reports.Observe(ofReplica with { SilentOwners = isMissedByReplica ? [new(silent.Incarnation, Given.Region, due, IsHeir: true)] : [] });
 
         Assert.False(reports.IsMissed(silent.Incarnation, due * 0.99));
         Assert.True(reports.IsMissed(silent.Incarnation, due * 1.01));

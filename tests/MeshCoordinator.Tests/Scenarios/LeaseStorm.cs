@@ -228,7 +228,7 @@ internal sealed class LeaseStorm(int seed, LeaseRule without = LeaseRule.None)
             for (var i = 0; i < decisions.Length; i++)
             {
                 if (decisions[i] == LeaseDecision.Granted)
-                    _book.Confirm(report.Held[i].Region, Now);
+                    _book.Confirm(report.Held[i].Region, report.Held[i].Epoch, Now);
             }
 
             answer(state, decisions);
