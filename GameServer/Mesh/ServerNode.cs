@@ -20,8 +20,11 @@ internal partial class ServerNode(
     /// <summary>A lease that takes longer has run out when it arrives.</summary>
     public static readonly TimeSpan CallDeadline = TimeSpan.FromMilliseconds(2700);
 
-    /// <summary>The same while this server reports a silent owner: the leader may have vanished with it (rule L10).</summary>
-    private const long WitnessPatience = 80_000;
+    /// <summary>
+    /// The same while this server reports a silent owner, because the leader may have vanished with it (rule L10), and for a coordinator
+    /// that has just hung, because the others name it as their leader until they have elected the next.
+    /// </summary>
+    private const long ShortPatience = 80_000;
 
     private const long RetryAfter = 100_000;
     private const long StandbyRememberedFor = 10_000_000;
@@ -75,8 +78,7 @@ internal partial class ServerNode(
         _now = now;
         _nextStep = now + CalmInterval;
         CountWorldTime();
-        var patience = simulation.Status is { ExpectsRegion: true, SilentOwners.Count: > 0 } ? WitnessPatience : (long)Patience.TotalMicroseconds;
-        while (_awaited is [var oldest, ..] && IsDue(oldest.SentAt + patience))
+        while (_awaited is [var oldest, ..] && IsDue(oldest.SentAt + PatienceWith(oldest.Coordinator)))
         {
             _awaited.RemoveAt(0);
             _avoided = (oldest.Coordinator, now + AvoidedFor);
@@ -104,6 +106,8 @@ internal partial class ServerNode(
         Invariant.Holds(call.SentAt <= now, "a reply follows its request");
         _now = now;
         _awaited.RemoveAll(awaited => ReferenceEquals(awaited, call));
+        if (reply is not null && call.Coordinator == _avoided.Coordinator)
+            _avoided = default;
         if (call.Request is Wire.HeartbeatRequest heartbeat)
             OnHeartbeat(call, heartbeat, (Wire.HeartbeatReply?)reply);
         else if (call.Request is Wire.ReleaseRequest release)
@@ -118,11 +122,18 @@ internal partial class ServerNode(
         var named = options.Coordinators.ToList().FindIndex(
             address => address.TrimEnd('/').Equals(leadership?.LeaderAddress.TrimEnd('/'), StringComparison.OrdinalIgnoreCase));
         var next = (asked + 1) % options.Coordinators.Count;
-        if (next == _avoided.Coordinator && _now < _avoided.Until)
+        if (IsAvoided(next))
             next = (next + 1) % options.Coordinators.Count;
         if (Coordinator == asked)
             Coordinator = named >= 0 && named != asked ? named : next;
     }
+
+    private long PatienceWith(int coordinator) =>
+        IsAvoided(coordinator) || simulation.Status is { ExpectsRegion: true, SilentOwners.Count: > 0 }
+            ? ShortPatience
+            : (long)Patience.TotalMicroseconds;
+
+    private bool IsAvoided(int coordinator) => coordinator == _avoided.Coordinator && _now < _avoided.Until;
 
     private void OnRegister(CallCoordinator call, Wire.RegisterReply? reply)
     {

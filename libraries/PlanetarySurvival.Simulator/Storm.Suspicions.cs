@@ -36,11 +36,11 @@ internal sealed partial class Storm
     });
 
     /// <summary>The owner has no replica that could be promoted when the leader stops hearing it.</summary>
-    public void SilenceOwnerWithoutReplica() => AtPlayedRegion((owner, _) =>
+    public void SilenceOwnerWithoutReplica() => AtPlayedRegion((owner, replica) =>
     {
         foreach (var region in _mesh.Map.Regions.Values.Where(region => region.Owner.Server == owner.Name))
             _mesh.Order(new MeshCommand.SetBackup(region.Id, region.Epoch, null));
-        Silence(owner, [], Lasting(3 * Second, 4 * Second));
+        Silence(owner, [replica], Lasting(3 * Second, 4 * Second));
     });
 
     /// <summary>The owner's frames reach its replica late, and its heartbeats reach no coordinator.</summary>

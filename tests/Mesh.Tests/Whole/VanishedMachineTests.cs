@@ -76,6 +76,29 @@ public sealed class VanishedMachineTests
             mesh.Time.After(400 * Millisecond, () => mesh.Elect(leader.Log.Index));
         }), 400 * Millisecond, 600 * Millisecond);
 
+    /// <summary>Until the election, the followers send a server back to the leader that hangs.</summary>
+    [Theory]
+    [InlineData(700)]
+    [InlineData(850)]
+    [InlineData(1000)]
+    public void Every_server_finds_the_next_leader_soon_after_a_late_election(int electedAfter)
+    {
+        var mesh = new WholeMesh(2);
+        mesh.Network.HasSpikes = false;
+        var heard = 0;
+
+        Assert.Null(mesh.Run(8 * Timeline.Second, _ => mesh.Time.After(4 * Timeline.Second, () =>
+        {
+            var leader = mesh.Leader!;
+            leader.Stop(3 * Timeline.Second);
+            mesh.Time.After(electedAfter * Millisecond, () => mesh.Elect(leader.Log.Index));
+            mesh.Time.After((electedAfter + 280) * Millisecond, () =>
+                mesh.Leader!.Desk.TryLead((_, memory, _) => heard = memory.Reports.Servers.Count));
+        })));
+
+        Assert.Equal(3, heard);
+    }
+
     /// <summary>The replica has no log to go by, and would otherwise report every owner to the next leader.</summary>
     [Fact]
     public void An_owner_whose_lease_has_expired_is_not_silent()
