@@ -32,15 +32,17 @@ internal sealed partial class Storm
     public void KillPromoted() => AtPlayedRegion((owner, replica) =>
     {
         Silence(owner, [replica], Lasting(2 * Second, 3 * Second));
+        Deafen(owner);
         _time.After(300 * Millisecond, () => _mesh.Kill(replica, isReported: true, inTick: false, restartAfter: 50 * Millisecond));
     });
 
     /// <summary>The owner has no replica that could be promoted when the leader stops hearing it.</summary>
-    public void SilenceOwnerWithoutReplica() => AtPlayedRegion((owner, replica) =>
+    public void SilenceOwnerWithoutReplica() => AtPlayedRegion((owner, _) =>
     {
         foreach (var region in _mesh.Map.Regions.Values.Where(region => region.Owner.Server == owner.Name))
             _mesh.Order(new MeshCommand.SetBackup(region.Id, region.Epoch, null));
-        Silence(owner, [replica], Lasting(3 * Second, 4 * Second));
+        Silence(owner, [], Lasting(3 * Second, 4 * Second));
+        Deafen(owner);
     });
 
     /// <summary>The owner's frames reach its replica late, and its heartbeats reach no coordinator.</summary>
@@ -55,6 +57,13 @@ internal sealed partial class Storm
         foreach (var peer in peers.Where(peer => peer != owner))
             Cut(owner.Name, peer.Name, microseconds);
         CutFromCoordinators(owner, microseconds);
+    }
+
+    // No peer's frame tells the owner of a later epoch in time, although its journal can still be read.
+    private void Deafen(GameServerProcess owner)
+    {
+        foreach (var peer in _mesh.Servers.Values)
+            peer.LinkTo(owner.Name)?.HoldUp(peer, 2 * Second);
     }
 
     private void AtPlayedRegion(Action<GameServerProcess, GameServerProcess> strike)
