@@ -56,6 +56,7 @@ internal sealed class OtherPlayers
             new Placement(Vector3.Zero, Upright.Facing(avatar.Place, avatar.Yaw)), Placement.From(avatar.Pose.Head),
             Placement.From(avatar.Pose.Left), Placement.From(avatar.Pose.Right),
         ];
+        other.Trail.PlaceBehindMax = avatar.IsGhost ? Trail.GhostTicks : 1;
         other.Trail.Add(time, avatar.Place, parts, avatar.Pose.Fingers);
     }
 

@@ -58,7 +58,11 @@ internal sealed class Surroundings(KnownComponents components)
     public bool Hear(in BodyState body, double time)
     {
         var rotation = new Quaternion(body.Rotation.X, body.Rotation.Y, body.Rotation.Z, body.Rotation.W);
-        _bodies.TrailOf(body.Id, body).Add(time, body.Place, [new Placement(Vector3.Zero, rotation)]);
+        var trail = _bodies.TrailOf(body.Id, body);
+
+        // Snapshots do not say which bodies are another server's.
+        trail.PlaceBehindMax = Trail.GhostTicks;
+        trail.Add(time, body.Place, [new Placement(Vector3.Zero, rotation)]);
         return Stand(body);
     }
 
@@ -133,7 +137,7 @@ internal sealed class Surroundings(KnownComponents components)
             if (best.Cosine < -1)
                 break;
 
-            view = view.With(best.Id.Value, TrailOf(best.Id)!.Behind);
+            view = view.With(best.Id.Value, TrailOf(best.Id)!.PlaceBehind);
         }
 
         return view;

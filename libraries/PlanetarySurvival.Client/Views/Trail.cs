@@ -8,10 +8,17 @@ namespace PlanetarySurvival.Client.Views;
 /// nothing came in time; then standing still. Where news change what is shown already, the difference is blended away. A thing has one part or
 /// several: the first is placed in the world, the others relative to it.
 /// </summary>
+/// <remarks>
+/// Waiting for the next of rare updates would show a walker a metre behind. Its place is extrapolated instead (dead reckoning), and the
+/// server sends an update when it swerves. Rotations and the other parts follow no straight line, so they do wait.
+/// </remarks>
 internal sealed class Trail(int parts)
 {
     /// <summary>Moments that are kept; when another comes the oldest goes.</summary>
     public const int MomentsMax = 48;
+
+    /// <summary>Ticks between two states of what another server simulates.</summary>
+    public const double GhostTicks = 3;
 
     /// <summary>How far beyond the newest moment a motion is continued, slower and slower, ticks.</summary>
     public const double BeyondTicksMax = 9;
@@ -25,6 +32,9 @@ internal sealed class Trail(int parts)
 
     // A tracked hand trembles by as much as it moves in one tick; its direction shows over several.
     private const double HeadingTicks = 3;
+
+    // Two states of a ghost, whose times are a tick off in turn if snapshots come in every second tick.
+    private const double CourseTicks = 6;
 
     // After so long without a change, every blend has ended and the delay has settled.
     private const double RestTicks = 360;
@@ -52,12 +62,20 @@ internal sealed class Trail(int parts)
     /// <summary>How much later than the clock's moment this thing is shown, because it is heard of less often; ticks.</summary>
     public double Behind { get; private set; } = GapTicksFirst;
 
+    /// <summary>The same for the first part's position.</summary>
+    public double PlaceBehind { get; private set; } = GapTicksFirst;
+
+    /// <summary>The limit of <see cref="PlaceBehind"/>: the ticks between two updates of this thing while it is near.</summary>
+    public double PlaceBehindMax { get; set; } = GapTicksMax;
+
     /// <summary>Whether it has changed so lately that the moment at which it is shown matters.</summary>
     public bool IsMoving => _shownAt - _changedAt < GapTicksMax;
 
     /// <summary>The first part at the newest moment. The velocity is in metres a tick.</summary>
     public (WorldPosition Place, double Time, Vector3 Velocity) Newest =>
         (_last.Place, _times[_count - 1], _count > 1 ? Velocity(_count - 1, 0) : Vector3.Zero);
+
+    private double Lead => Behind - PlaceBehind;
 
     /// <summary>Takes one moment, in whatever order they come.</summary>
     /// <param name="time">On the clock's line.</param>
@@ -103,9 +121,9 @@ internal sealed class Trail(int parts)
             return;
 
         // Only what lies next to the shown moment changes what is seen.
-        var seen = index > 0 && _shownAt > _times[index - 1] && (index == _count || _shownAt < _times[index]);
+        var seen = index > 0 && _shownAt + Lead > _times[index - 1] && (index == _count || _shownAt < _times[index]);
         if (seen)
-            Follow(_shownAt, _before);
+            Place(_before);
 
         Move(index, index + 1, _count++ - index);
         (_times[index], _fingers[index]) = (time, fingers);
@@ -114,7 +132,7 @@ internal sealed class Trail(int parts)
 
         if (seen)
         {
-            Follow(_shownAt, _after);
+            Place(_after);
             for (var i = 0; i < parts; i++)
                 _glides[i].Begin(_before[i], _after[i]);
         }
@@ -142,7 +160,7 @@ internal sealed class Trail(int parts)
 
         Listen(moment, passed);
         _shownAt = moment - Behind;
-        fingers = Follow(_shownAt, placements);
+        fingers = Place(placements);
         for (var i = 0; i < parts; i++)
             placements[i] = _glides[i].Apply(placements[i], passed);
         placements[0] = placements[0] with { Position = WorldPosition.Rebase(placements[0].Position, _anchor, origin) };
@@ -151,7 +169,11 @@ internal sealed class Trail(int parts)
     /// <summary>Forgets everything: what comes next is shown as it is.</summary>
     public void Clear()
     {
-        (_count, _gap, Behind, _shownAt) = (0, GapTicksFirst, GapTicksFirst, double.NaN);
+        _count = 0;
+        _gap = GapTicksFirst;
+        Behind = GapTicksFirst;
+        PlaceBehind = GapTicksFirst;
+        _shownAt = double.NaN;
         Array.Clear(_glides);
     }
 
@@ -172,6 +194,7 @@ internal sealed class Trail(int parts)
         _gap = gap > GapTicksMax ? _gap : gap > _gap ? gap : _gap + (gap - _gap) * Math.Min(1, passed / GapTicksForgotten);
         var drift = 2 * PlaybackClock.DriftMax * passed;
         Behind += Math.Clamp(_gap - Behind, -drift, drift);
+        PlaceBehind += Math.Clamp(Math.Min(_gap, PlaceBehindMax) - PlaceBehind, -drift, drift);
     }
 
     private int IndexAfter(double time)
@@ -180,6 +203,29 @@ internal sealed class Trail(int parts)
         while (index > 0 && _times[index - 1] > time)
             index--;
         return index;
+    }
+
+    private FingerBends Place(Span<Placement> placements)
+    {
+        var fingers = Follow(_shownAt, placements);
+        if (Lead > 0 && _count > 1)
+            placements[0] = placements[0] with { Position = PositionAt(_shownAt + Lead) };
+        return fingers;
+    }
+
+    private Vector3 PositionAt(double time)
+    {
+        var next = IndexAfter(time);
+        if (next < _count)
+            return next == 0 ? _placements[0].Position : Between(next - 1, 0, time);
+
+        // Until the next update is due, it keeps its speed.
+        var newest = _count - 1;
+        var from = Before(newest, Math.Min(HeadingTicks + Lead, CourseTicks));
+        var steady = Math.Min(time - _times[newest], Math.Max(Lead, _gap - PlaceBehind));
+        var share = (steady + Slowing(time - _times[newest] - steady)) / (_times[newest] - _times[from]);
+        var position = _placements[newest * parts].Position;
+        return position + (position - _placements[from * parts].Position) * (float)share;
     }
 
     private FingerBends Follow(double time, Span<Placement> placements)
@@ -201,31 +247,48 @@ internal sealed class Trail(int parts)
         var part = (float)((time - _times[from]) / length);
         for (var i = 0; i < parts; i++)
         {
-            var (a, b) = (_placements[from * parts + i], _placements[next * parts + i]);
-            placements[i] = new Placement(
-                Curve(a.Position, b.Position, Velocity(from, i) * (float)length, Velocity(next, i) * (float)length, part),
-                Quaternion.Slerp(a.Rotation, b.Rotation, part));
+            var rotation = Quaternion.Slerp(_placements[from * parts + i].Rotation, _placements[next * parts + i].Rotation, part);
+            placements[i] = new Placement(Between(from, i, time), rotation);
         }
 
         return FingerBends.Between(_fingers[from], _fingers[next], part);
     }
 
+    private Vector3 Between(int from, int part, double time)
+    {
+        var length = (float)(_times[from + 1] - _times[from]);
+        return Curve(
+            _placements[from * parts + part].Position, _placements[(from + 1) * parts + part].Position, Velocity(from, part) * length,
+            Velocity(from + 1, part) * length, (float)(time - _times[from]) / length);
+    }
+
     private void GoBeyond(double time, Span<Placement> placements)
     {
         var newest = _count - 1;
-        var from = newest - 1;
-        while (from > 0 && _times[newest] - _times[from] < HeadingTicks)
-            from--;
-
-        var beyond = Math.Min(time - _times[newest], BeyondTicksMax);
-        beyond -= beyond * beyond / (2 * BeyondTicksMax);
-        var part = (float)(beyond / (_times[newest] - _times[from]));
+        var from = Before(newest, HeadingTicks);
+        var part = (float)(Slowing(time - _times[newest]) / (_times[newest] - _times[from]));
         for (var i = 0; i < parts; i++)
         {
             var (a, b) = (_placements[from * parts + i], _placements[newest * parts + i]);
             placements[i] = new Placement(
                 b.Position + (b.Position - a.Position) * part, Quaternion.Normalize(Quaternion.Slerp(a.Rotation, b.Rotation, 1 + part)));
         }
+    }
+
+    // The last moment that is at least so many ticks older than another, or the first.
+    private int Before(int index, double ticks)
+    {
+        var before = index - 1;
+        while (before > 0 && _times[index] - _times[before] < ticks)
+            before--;
+        return before;
+    }
+
+    // The ticks' worth of its speed that a thing covers while it slows down.
+    private static double Slowing(double ticks)
+    {
+        ticks = Math.Min(ticks, BeyondTicksMax);
+        return ticks - ticks * ticks / (2 * BeyondTicksMax);
     }
 
     // Metres a tick, from the moments on both sides.
