@@ -17,7 +17,8 @@ public readonly record struct NetworkQuality(
     public TimeSpan InputLag { get; init; }
 
     /// <summary>
-    /// The snapshots that have come in the last second. That is 90 unless some are lost, the server is busy or the link is narrow.
+    /// The snapshots that have come in the last second: 90 while something near the player moves, and otherwise 45. It is less if some
+    /// are lost, the server is busy or the link is narrow.
     /// </summary>
     public double SnapshotsPerSecond { get; init; }
 

@@ -49,9 +49,7 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
 
                 var budget = TerrainUpdates.BudgetLeft(client, context.Options.SnapshotBytesPerSecondMax);
                 var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
-
-                // The clients take turns, so that all ticks cost the same.
-                if ((context.Tick + client.Connection) % share.Interval == 0 && !players.IsHeld(player.Id))
+                if (client.Feed.View?.IsDue(context.Tick, client.Connection, share) != false && !players.IsHeld(player.Id))
                     _batch.Add(player, share);
             }
         }
@@ -65,10 +63,13 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
         var length = _batch.Take(index, context.Output.Reserve(ProtocolLimits.DatagramBytesMax));
         context.Output.CommitSnapshot(client.Connection, length, player.Region.Lease.Deadline);
         client.Feed.IsInCrowd = client.Feed.View!.PlayersInRange >= context.Options.HalfRatePlayers * (client.Feed.IsInCrowd ? 0.9 : 1);
-        if (context.Game is not null && (context.Tick + client.Connection) / share.Interval % TicksPerComponents == 0)
+
+        // A calm view has fewer snapshots, but as many turns for components.
+        var ticks = client.Feed.View!.IsCalm ? Math.Max(share.Interval, Urgency.CalmTicks) : share.Interval;
+        if (context.Game is not null && (context.Tick + client.Connection) % (TicksPerComponents * share.Interval) < ticks)
             client.Feed.Components?.Step(context, player, _scene, collector.Components);
         if (share.IsLinkLimited && (client.Feed.View!.IsStretched || share.Interval > IntervalOf(client)))
-            client.Feed.LimitedTicks += (uint)share.Interval;
+            client.Feed.LimitedTicks += (uint)ticks;
         if (context.Tick >= client.Feed.StatusTick && (client.Extensions & ProtocolExtensions.ServerStatus) > 0)
             SendStatus(client);
     }

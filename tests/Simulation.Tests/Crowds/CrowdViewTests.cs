@@ -22,7 +22,7 @@ namespace PlanetarySurvival.Simulation.Tests.Crowds;
 public class CrowdViewTests
 {
     [Theory]
-    [InlineData(180, 512, 1, 80, 80)]
+    [InlineData(180, 512, 1, 60, 80)]
     [InlineData(300, 512, 1, 40, 80)]
     [InlineData(150, 512, 3, 28, 80)]
     [InlineData(150, 128, 1, 40, 20)]

@@ -30,6 +30,25 @@ public class LagCompensationTests
     public void A_shot_hits_in_a_crowd_whose_updates_are_rare() => Assert.InRange(
         Hits(seed: 1, RoundTrip(100) with { Down = new(160, 64_000) }, Shots, prepare: (rig, _) => rig.AddCrowd(30, 50, 17)), 0.9, 1);
 
+    /// <summary>The others fill the focus, so the runner's place is extrapolated.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_shot_hits_a_distant_runner(bool isAcrossBorder)
+    {
+        Assert.InRange(Hits(seed: 1, RoundTrip(100), Shots, isAcrossBorder, prepare: FaceRunner, metres: 50), 0.9, 1);
+
+        void FaceRunner(LinkRig rig, LinkPlayer shooter)
+        {
+            rig.AddCrowd(6, isAcrossBorder ? 16 : 66, 17);
+            shooter.Play = () =>
+            {
+                shooter.Client.Step(new PlayerInput(0, 0, 49152, 0, PlayerButtons.None));
+                shooter.Client.Frame();
+            };
+        }
+    }
+
     [Fact]
     public void The_plain_ray_still_meets_the_present() => Assert.InRange(Hits(seed: 1, RoundTrip(150), Shots, isPlain: true), 0, 0.2);
 

@@ -29,15 +29,15 @@ internal sealed class ShootingRange : IGame
     }
 
     /// <summary>
-    /// A player runs back and forth 15 m from a shooter, who aims at its middle as the SDK shows it. Returns the share of shots that hit.
+    /// A player runs back and forth before a shooter, who aims at its middle as the SDK shows it. Returns the share of shots that hit.
     /// </summary>
     public static double Hits(
         int seed, NetworkConditions link, int shots, bool isAcrossBorder = false, bool isReleased = false, bool isPlain = false,
-        Action<LinkRig, LinkPlayer>? prepare = null)
+        Action<LinkRig, LinkPlayer>? prepare = null, double metres = 15)
     {
         using var rig = new LinkRig(Game, servers: isAcrossBorder ? 2 : 1);
-        var x = isAcrossBorder ? 8 : 23;
-        var runner = rig.AddExtra(GameRig.Beside(x - 15, 10));
+        var x = isAcrossBorder ? 8 : 8 + metres;
+        var runner = rig.AddExtra(GameRig.Beside(x - metres, 10));
         runner.Behaviour = input => new PlayerInput(0, 127, (ushort)(input / 200 % 2 * 32768), 0, PlayerButtons.Run);
         var shooter = rig.Join(GameRig.Beside(x, 17), link, seed, isReleased);
         var (client, random, results) = (shooter.Client, new Random(seed), new List<ActionResult>());

@@ -60,7 +60,7 @@ public sealed class LeavingTests
     {
         var rig = new GameRig(Game);
         var player = rig.Join(Vertical.Above(Meadow, 15));
-        var before = player.Place;
+        var before = player.State.Place;
 
         player.IsSilent = true;
         rig.Run(5 * Second);

@@ -114,13 +114,14 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
             rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new GameHello(game.Name).Write(_buffer)));
     }
 
-    // It stays one input ahead of the server.
+    // It stays one input ahead of the server, also in the tick between two snapshots.
     public void Step()
     {
         if (_last.Tick == 0 || IsSilent)
             return;
 
-        _sent = _last.AppliedInput + 1;
+        var between = rig.Owner.Context.Tick == _last.Tick + 1 ? rig.Owner.Players.Find(Id) : null;
+        _sent = (between?.Inputs.Applied ?? _last.AppliedInput) + 1;
         if (_sent == _actionInput && Tail is not null)
             rig.Owner.ClientMessage(connection, GameAction.TailMessage(_sent, Tail, _buffer));
 

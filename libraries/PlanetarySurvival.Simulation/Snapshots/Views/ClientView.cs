@@ -87,6 +87,18 @@ internal sealed class ClientView
     /// <summary>Whether the budget has made updates less frequent than they should be, or keeps entities out of the view.</summary>
     public bool IsStretched => _budget.Stretch > 1 || _quotas.IsShortOfBandwidth;
 
+    /// <summary>Whether a snapshot in every <see cref="Urgency.CalmTicks"/> ticks is enough, as of the last look.</summary>
+    public bool IsCalm { get; private set; }
+
+    /// <summary>
+    /// Whether this tick has a snapshot. The clients take turns, so that all ticks cost the same, but one that returns does not wait.
+    /// </summary>
+    public bool IsDue(uint tick, int turn, in SnapshotShare share)
+    {
+        var interval = Math.Max(share.Interval, IsCalm ? Urgency.CalmTicks : 1);
+        return (tick + turn) % interval == 0 || tick - _lastTick > interval;
+    }
+
     /// <summary>Gives the slots to the nearest entities that the budget carries, and sets each one's interval.</summary>
     /// <param name="encoder">This thread's.</param>
     /// <param name="viewer">The client's eyes.</param>
@@ -124,7 +136,8 @@ internal sealed class ClientView
 
         // When a player returns from another server, the link is busy with that change, and what was saved up before must not add to it.
         _bits = ticks < 64 ? _bits : 0;
-        _bits = Math.Clamp(_bits + share.Bits, -DatagramBits, share.IsLinkLimited ? BurstSnapshots * share.Bits : DatagramBits);
+        var earned = share.Bits * (share.Interval == 1 && ticks == Urgency.CalmTicks ? Urgency.CalmTicks : 1);
+        _bits = Math.Clamp(_bits + earned, -DatagramBits, share.IsLinkLimited ? BurstSnapshots * share.Bits : DatagramBits);
 
         // The baseline is the newest snapshot that the client has of the same authority.
         var writer = (_received & _sent) is > 0 and var known
@@ -187,6 +200,7 @@ internal sealed class ClientView
         Span<int> ranks = stackalloc int[ViewQuotas.Groups];
         var (focusBits, wanted) = (0f, 0f);
         _unsent = 0;
+        IsCalm = true;
         foreach (var (row, group) in around)
         {
             var rank = ranks[(int)group]++;
@@ -206,8 +220,11 @@ internal sealed class ClientView
             var bits = Plan(slot, scene, viewer, interval);
             focusBits += isInFocus ? bits : 0;
             wanted += bits / _slots[slot].PlannedTicks(scene.Entities[row], interval);
+            IsCalm &= _slots[slot].Ticks >= Urgency.CalmTicks;
         }
 
+        // Only an operator's large budget allows more than one datagram holds.
+        IsCalm &= Urgency.CalmTicks * (wanted + _budget.FarBits) < DatagramBits;
         _budget.NoteDemand(focusBits, wanted);
     }
 
@@ -230,23 +247,24 @@ internal sealed class ClientView
         ref var seen = ref _slots[slot];
         ref readonly var entity = ref scene.Entities[seen.Row];
 
-        // Spare bandwidth goes to what moves. Repeating what rests would only cost CPU time on both sides.
-        var ticks = Interval(Urgency.Ticks(viewer, entity) * (entity.IsAtRest ? 1 : _budget.Stretch));
-        ticks = seen.IsInFocus ? Math.Min(ticks, _budget.FocusTicks) : ticks;
+        var needed = Urgency.Ticks(viewer, entity, out var faced);
+        needed = seen.IsInFocus ? Math.Min(needed, Urgency.CalmTicks) : needed;
+        var ticks = Interval(needed * _budget.Stretch);
+        ticks = seen.IsInFocus ? Math.Min(ticks, Math.Max(_budget.FocusTicks, (byte)needed)) : ticks;
         if (ticks != seen.Ticks)
             _schedule.Set(slot, 0);
         seen.Ticks = ticks;
         seen.NoteGap(entity, scene.Tick, interval);
         _unsent += seen.Sent == 0 ? 1 : 0;
 
-        // A newcomer's last update was a full state, which says nothing about its later ones.
+        // A newcomer's last update was a full state, which says nothing about its later ones. The gaze must not change the quotas.
         var isNew = seen.Sent >> 32 == 0;
         if (!isNew && !seen.IsInFocus)
-            _quotas.Measure(entity, seen.Bits);
+            _quotas.Measure(entity.Group, seen.Bits, faced);
         return isNew ? Math.Min(seen.Bits, AppearBits / 3u) : seen.Bits;
     }
 
-    /// <summary>What begins to move, or is gone, does not wait for the next look.</summary>
+    /// <summary>What begins to move, swerves or is gone does not wait for the next look.</summary>
     private void FollowScene(Scene scene)
     {
         foreach (var (row, tick) in scene.Woken)

@@ -32,7 +32,7 @@ internal struct ViewBudget()
     /// <summary>The interval of the entities in focus.</summary>
     public byte FocusTicks { get; private set; }
 
-    /// <summary>The factor by which the intervals of the others are stretched, so that they fit.</summary>
+    /// <summary>The factor by which the intervals of the others are stretched, so that they fit. It is at least 1.</summary>
     public float Stretch { get; private set; } = 1;
 
     public float SlotBits { get; private set; }
@@ -70,7 +70,7 @@ internal struct ViewBudget()
     public void NoteDemand(float focusBits, float wanted)
     {
         _focusBits += (focusBits - _focusBits) / FocusLooks;
-        Stretch = Math.Clamp(Stretch * (0.5f + 0.5f * wanted / SlotBits), 0.05f, 20);
+        Stretch = Math.Clamp(Stretch * (0.5f + 0.5f * wanted / SlotBits), 1, 20);
     }
 
     /// <summary>Entities in focus may take 35 % of the bandwidth for 90 Hz, and 60 % for a lower rate.</summary>

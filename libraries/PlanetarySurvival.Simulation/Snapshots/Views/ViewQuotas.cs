@@ -17,7 +17,7 @@ internal sealed class ViewQuotas
     /// <summary>Each group gets so many on any link.</summary>
     private const int QuotaMin = 6;
 
-    /// <summary>The mean interval that moving entities are to have: 11 Hz.</summary>
+    /// <summary>The mean interval that moving entities are to have, unless they need less: 11 Hz.</summary>
     private const float MovingTicks = 8;
 
     /// <summary>A quota follows the bandwidth only in steps of this share, because each change makes something appear or vanish.</summary>
@@ -36,11 +36,11 @@ internal sealed class ViewQuotas
     /// <summary>Whether the bandwidth keeps anything that is in range out of the slots.</summary>
     public bool IsShortOfBandwidth { get; private set; }
 
-    /// <summary>Notes the size of an entity's last update.</summary>
-    public void Measure(in SceneEntity entity, int bits)
+    /// <summary>Notes the size of an entity's last update, and the interval that it needs.</summary>
+    public void Measure(EntityGroup group, int bits, float ticks)
     {
-        ref var measured = ref _measured[(int)entity.Group];
-        measured.Sum += bits / (entity.IsAtRest ? Urgency.RestTicks : MovingTicks);
+        ref var measured = ref _measured[(int)group];
+        measured.Sum += bits / Math.Max(ticks, MovingTicks);
         measured.Count++;
     }
 

@@ -39,12 +39,15 @@ internal struct ViewSlot
     /// </summary>
     public byte Gap;
 
+    /// <summary>For a ghost, the power of two of its samples that is nearest to <see cref="Ticks"/>.</summary>
+    private readonly uint Samples => Ticks == TicksMax ? TicksMax / Scene.TicksPerGhostSample : Math.Clamp(Ticks / 2u, 1, 4);
+
     /// <summary>
     /// The ticks between two updates that follow from <see cref="Ticks"/>, a ghost's samples and the snapshots' interval.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly int PlannedTicks(in SceneEntity entity, int interval) =>
-        Math.Clamp(entity.SampleTick == 0 ? Ticks : Math.Max(Ticks / 2, 1) * (int)Scene.TicksPerGhostSample, interval, TicksMax);
+        Math.Clamp(entity.SampleTick == 0 ? Ticks : (int)(Samples * Scene.TicksPerGhostSample), interval, TicksMax);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void NoteGap(in SceneEntity entity, uint tick, int interval)
@@ -71,7 +74,7 @@ internal struct ViewSlot
         }
 
         const uint perSample = Scene.TicksPerGhostSample;
-        var samples = Math.Clamp(Ticks / 2u, 1, TicksMax / perSample);
+        var samples = Samples;
         var age = tick - entity.SampleTick;
         var sinceInterval = (((uint)entity.Samples + Row) & (samples - 1)) * perSample + age;
         var isDue = waited > sinceInterval;

@@ -33,13 +33,12 @@ internal sealed class Scene
     /// <summary>A longer step between two ticks is a teleport.</summary>
     private const float StepMetresMax = 5;
 
-    private const uint SpeedTicks = 8;
-
     private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = new(EntitiesMax);
     private readonly List<int> _free = [];
     private readonly SceneEntity[] _entities = new SceneEntity[EntitiesMax];
     private readonly EntityTraits[] _traits = new EntityTraits[EntitiesMax];
     private readonly EntityFrame[] _frames = new EntityFrame[EntitiesMax];
+    private readonly Course[] _courses = new Course[EntitiesMax];
     private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
     private readonly List<(int Row, uint Tick)> _woken = new(EntitiesMax);
     private int _rowsEnd;
@@ -54,7 +53,7 @@ internal sealed class Scene
     /// <summary>The last tick in which something came.</summary>
     public uint CameTick { get; private set; }
 
-    /// <summary>What began to move after a rest, in the longest interval between two snapshots.</summary>
+    /// <summary>What began to move after a rest or left its <see cref="Course"/>, in the longest interval between two snapshots.</summary>
     public List<(int Row, uint Tick)> Woken => _woken;
 
     /// <summary>What is, or was, in each row.</summary>
@@ -147,9 +146,26 @@ internal sealed class Scene
             return row;
 
         Frame(row, Tick) = frame;
-        if (Tick % SpeedTicks == 0)
-            entity.Speed = frame.Place.MetresTo(Frame(row, Tick - SpeedTicks).Place) * (ProtocolLimits.TickRate / (float)SpeedTicks);
+
+        // In between, the states of another server's entities stand still.
+        if ((Tick + row) % TicksPerGhostSample == 0)
+            FollowCourse(row, ref entity);
         return row;
+    }
+
+    private void FollowCourse(int row, ref SceneEntity entity)
+    {
+        ref var course = ref _courses[row];
+        var isLeft = course.IsLeftAt(entity.Place, Tick);
+        if (!isLeft && Tick - course.Tick < Course.TicksMax)
+            return;
+
+        if (isLeft && !entity.IsSwerving)
+            _woken.Add((row, Tick));
+        if (isLeft)
+            entity.SwervesUntil = Tick + 2 * Course.VelocityTicks;
+        course = Course.Through(Frame(row, Tick - Course.VelocityTicks).Place, entity.Place, Tick);
+        entity.Speed = course.MetresPerSecond;
     }
 
     /// <summary>
@@ -204,6 +220,7 @@ internal sealed class Scene
     {
         _blocks[row / BlockRows] ??= new EntityFrame[SnapshotLimits.TicksKept * BlockRows];
         _entities[row].HasHistory = true;
+        _courses[row] = new Course(_frames[row].Place, default, Tick);
         for (var tick = 0u; tick < SnapshotLimits.TicksKept; tick++)
             Frame(row, tick) = _frames[row];
     }

@@ -21,6 +21,9 @@ internal struct SceneEntity
     /// <summary>Metres a second, over the last ticks.</summary>
     public float Speed;
 
+    /// <summary>By this tick, clients can know the velocity with which it last left its <see cref="Course"/>.</summary>
+    public uint SwervesUntil;
+
     /// <summary>For a ghost, the tick in which it took its present state; otherwise 0. See <see cref="Scene.ShowGhost"/>.</summary>
     public uint SampleTick;
 
@@ -38,6 +41,8 @@ internal struct SceneEntity
 
     /// <summary>Whether nothing of it has changed for a while.</summary>
     public readonly bool IsAtRest => Tick - ChangedTick >= RestTicks;
+
+    public readonly bool IsSwerving => Tick < SwervesUntil;
 
     /// <summary>Whether the entity has changed within the ticks that are kept. Otherwise the scene holds only its present state.</summary>
     public bool HasHistory;
