@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using PlanetarySurvival.Integration.Tests.Crashes;
 
 namespace PlanetarySurvival.Benchmarks;
 
@@ -22,6 +23,35 @@ internal static class Checkout
         if (missing is not null)
             Console.Error.WriteLine($"{missing} is not built in {checkout}. Run 'dotnet build {missing} -c Release' there.");
         return missing is null;
+    }
+
+    /// <summary>Starts a mesh whose <see cref="Services"/> are those of a checkout, and waits until they are ready.</summary>
+    public static async Task<RunningMesh> StartAsync(string checkout, int servers)
+    {
+        List<string> services = [];
+        var mesh = await RunningMesh.StartAsync(servers, configure: resources =>
+        {
+            foreach (var (name, project, executable) in ServicesIn(resources))
+            {
+                executable.Command = ProgramOf(checkout, project);
+                services.Add(name);
+
+                // The AppHost's check asks for a path that release 1.3 does not have.
+                var annotations = resources.Single(resource => resource.Name == name).Annotations;
+                annotations.OfType<HealthCheckAnnotation>().ToList().ForEach(check => annotations.Remove(check));
+            }
+        });
+        try
+        {
+            foreach (var service in services)
+                await mesh.UntilReadyAsync(service, TimeSpan.FromMinutes(2));
+            return mesh;
+        }
+        catch
+        {
+            await mesh.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>The resources that run one of <see cref="Services"/>, each with its project and its command.</summary>

@@ -33,7 +33,7 @@ internal static class RealCrowdFigures
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", "2000");
         Environment.SetEnvironmentVariable("Simulation__SpawnPoints__0", $"{MiddleMetres},7930,{MiddleMetres}");
         Environment.SetEnvironmentVariable("Planning__DivideRegions", "false");
-        await using var oldMesh = await StartAsync(checkout);
+        await using var oldMesh = await Checkout.StartAsync(checkout, Servers);
         await using var newMesh = await RunningMesh.StartAsync(Servers);
         var (old, current) = (new Build("old", oldMesh), new Build("new", newMesh));
 
@@ -83,12 +83,6 @@ internal static class RealCrowdFigures
             new("acknowledged inputs lost", current.Rungs.Sum(rung => rung.Light.InputsLost), Max: 0),
         ]);
     }
-
-    private static Task<RunningMesh> StartAsync(string checkout) => RunningMesh.StartAsync(Servers, configure: resources =>
-    {
-        foreach (var (_, project, executable) in Checkout.ServicesIn(resources))
-            executable.Command = Checkout.ProgramOf(checkout, project);
-    });
 
     private sealed class Build(string name, RunningMesh mesh)
     {

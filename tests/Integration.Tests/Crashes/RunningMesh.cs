@@ -183,8 +183,12 @@ public class RunningMesh : IAsyncDisposable
     public async Task RestartAsync(string resource, TimeSpan patience)
     {
         await UntilReplacedAsync(resource, Signal(resource, "TERM"), patience);
+        await UntilReadyAsync(resource, patience);
+    }
 
-        // Not Aspire's health status, which is the former process's for a moment.
+    /// <summary>Asks a service itself. After a restart, Aspire's health status is the former process's for a moment.</summary>
+    public async Task UntilReadyAsync(string resource, TimeSpan patience)
+    {
         using var http = App.CreateHttpClient(resource, "http");
         for (var since = Stopwatch.StartNew(); !await IsReadyAsync(http); await Task.Delay(100))
         {
