@@ -22,8 +22,11 @@ return args switch
     ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
     ["reload"] => await ReloadFigures.RunAsync(rounds: 3),
     ["reload", var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(number),
-    ["capacity", .. var more, "survival"] => await CapacityAsync(Numbers(more), "Survival"),
-    ["capacity", .. var more] => await CapacityAsync(Numbers(more), game: null),
+    ["capacity", .. var more] when Capacity(more) is { } run => await CapacityFigures.RunAsync(run),
+    ["capacity", .. var more, "beside", var checkout] when Capacity(more) is { } run =>
+        await CapacityFigures.CompareAsync(run, checkout, rounds: 3),
+    ["capacity", .. var more, "beside", var checkout, var rounds] when Capacity(more) is { } run && IsNumber(rounds, out var number) =>
+        await CapacityFigures.CompareAsync(run, checkout, number),
     ["overload"] => await OverloadFigures.RunAsync(players: 600, seconds: 150),
     ["overload", .. var more] when Numbers(more) is [var players, var seconds] => await OverloadFigures.RunAsync(players, seconds),
     ["native"] => await NativeFigures.RunAsync(comparesSdk: true),
@@ -50,8 +53,8 @@ return args switch
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
     ["timers"] => TimerFigures.Run(),
-    ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>
-        Baseline.Serve(way, new Traffic(clients, input, snapshot), seconds),
+    ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var rate, var seconds] =>
+        Baseline.Serve(way, new Traffic(clients, input, snapshot, rate), seconds),
     ["aged"] => await AgedFigures.RunAsync(),
     _ => Help(),
 };
@@ -61,12 +64,13 @@ static bool IsNumber(string text, out int number) => int.TryParse(text, CultureI
 static int[]? Numbers(string[] texts) =>
     Array.TrueForAll(texts, text => IsNumber(text, out _)) ? Array.ConvertAll(texts, text => int.Parse(text, CultureInfo.InvariantCulture)) : null;
 
-static Task<int> CapacityAsync(int[]? numbers, string? game) => numbers switch
+static CapacityRun? Capacity(string[] words, string? game = null) => Numbers(words) switch
 {
-    [] => CapacityFigures.RunAsync(players: 200, servers: 1, seconds: 60, game),
-    [var players, var servers] => CapacityFigures.RunAsync(players, servers, seconds: 60, game),
-    [var players, var servers, var seconds] => CapacityFigures.RunAsync(players, servers, seconds, game),
-    _ => Task.FromResult(Help()),
+    [] => new CapacityRun(Players: 200, Servers: 1, Seconds: 60, game),
+    [> CapacityRun.SdkBots and var players, var servers] => new CapacityRun(players, servers, Seconds: 60, game),
+    [> CapacityRun.SdkBots and var players, var servers, var seconds] => new CapacityRun(players, servers, seconds, game),
+    null when game is null && words is [.. var numbers, "survival"] => Capacity(numbers, "Survival"),
+    _ => null,
 };
 
 static int Help()
@@ -76,8 +80,12 @@ static int Help()
         reload [rounds]    seconds from saving a rule in the template's game until the world runs it, beside stop, build and start;
                            fails above half of that (3 rounds, six minutes)
         capacity [players servers [seconds]] [survival]
-                           CPU, memory and tick time of the game servers for a crowd with 50 players in view, beside bare UDP sockets and LiteNetLib;
-                           fails below 88 inputs or snapshots per player and second (200 players, 1 server, 60 s, without the game)
+                           CPU, memory, download, errors and lag of five or more relayed players with 50 in view, beside bare UDP sockets
+                           and LiteNetLib; fails below 88 inputs or 44 snapshots per player and second, or at a failover
+                           (200 players, 1 server, 60 s, without the game)
+        capacity [players servers [seconds]] [survival] beside <folder> [rounds]
+                           the same beside a mesh of the checkout in <folder>, whose services are built in Release; fails if a required
+                           ratio is missed (3 rounds, 12 minutes)
         overload [players seconds]
                            one server is offered more players than it can carry; fails if a session is lost or nobody is queued (600, 150 s)
         native [comfort]   the C library beside that of release 1.3: the ground after a teleport, meshes in a frame, the first view and

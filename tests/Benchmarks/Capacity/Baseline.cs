@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Benchmarks.Capacity;
 
@@ -27,26 +28,28 @@ internal static class Baseline
             $"{server.Received - received} {server.Sent - sent} {(Process.GetCurrentProcess().TotalProcessorTime - cpu).TotalMicroseconds}"));
         return 0;
 
-        // As many out as in, also where the machine is too busy for the clients to keep up.
+        // Snapshots follow the inputs, also where the machine is too busy for the clients to keep up.
         void Tick(int length)
         {
             var answered = server.Received;
+            var inputs = traffic.Clients * ProtocolLimits.TickRate / traffic.SnapshotsPerSecond;
             Ticks.Run(TimeSpan.FromSeconds(length), () =>
             {
-                for (; server.Received - answered >= traffic.Clients; answered += traffic.Clients)
+                for (; server.Received - answered >= inputs; answered += inputs)
                     server.Tick(snapshot);
             });
         }
     }
 
-    /// <summary>Runs one transport. The cost per datagram is scaled to 90 Hz in both directions, which a busy machine may not reach.</summary>
+    /// <summary>Runs one transport. The cost per datagram is scaled to the full rates, which a busy machine may not reach.</summary>
     public static double Cores(string way, Traffic traffic, int seconds)
     {
         var program = Environment.ProcessPath!;
         var start = new ProcessStartInfo(program) { RedirectStandardOutput = true };
         if (Path.GetFileNameWithoutExtension(program) == "dotnet")
             start.ArgumentList.Add(typeof(Baseline).Assembly.Location);
-        foreach (var argument in (string[])["transport-server", way, $"{traffic.Clients}", $"{traffic.InputBytes}", $"{traffic.SnapshotBytes}", $"{seconds}"])
+        int[] numbers = [traffic.Clients, traffic.InputBytes, traffic.SnapshotBytes, traffic.SnapshotsPerSecond, seconds];
+        foreach (var argument in (string[])["transport-server", way, .. numbers.Select(number => $"{number}")])
             start.ArgumentList.Add(argument);
 
         // Code as it is after minutes of play, from the first second on: compiling would count as the transport's time.
@@ -61,12 +64,12 @@ internal static class Baseline
         var parts = (figures.GetAwaiter().GetResult() ?? throw new InvalidOperationException($"The server of {way} exited without results."))
             .Split(' ').Select(part => double.Parse(part, CultureInfo.InvariantCulture)).ToArray();
         server.WaitForExit();
-        return parts[2] / (parts[0] + parts[1]) * traffic.Clients * 180 / 1e6;
+        return parts[2] / (parts[0] + parts[1]) * traffic.Clients * (ProtocolLimits.TickRate + traffic.SnapshotsPerSecond) / 1e6;
     }
 }
 
 /// <summary>Clients, and the payload of their datagrams. Plain sockets add as many bytes as our encryption does.</summary>
-internal sealed record Traffic(int Clients, int InputBytes, int SnapshotBytes);
+internal sealed record Traffic(int Clients, int InputBytes, int SnapshotBytes, int SnapshotsPerSecond);
 
 /// <summary>A server's end: takes what comes, and sends a snapshot to everybody in each tick.</summary>
 internal interface ITransportServer : IDisposable

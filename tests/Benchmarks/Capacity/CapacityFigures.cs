@@ -1,4 +1,3 @@
-using System.Globalization;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
@@ -6,69 +5,85 @@ using PlanetarySurvival.Integration.Tests.Crashes;
 
 namespace PlanetarySurvival.Benchmarks.Capacity;
 
-/// <summary>
-/// The CPU time and memory that game servers need for a crowd, with everything on, beside bare sockets and LiteNetLib at the same packet rate and sizes. Most
-/// players are light bots; a few SDK bots report what a player experiences.
-/// </summary>
+/// <summary>What a crowd costs and sees with everything on, beside bare sockets and LiteNetLib, or beside another build.</summary>
 internal static class CapacityFigures
 {
-    private const int SdkBots = 4;
     private const int BaselineSeconds = 10;
 
-    /// <summary>Below this many inputs or snapshots per player and second, the servers were not under the stated load.</summary>
-    private const double RateMin = 88;
+    // Below these rates per player and second, the servers were not under the stated load.
+    private const double InputsMin = 88;
+    private const double SnapshotsMin = 44;
 
-    public static async Task<int> RunAsync(int players, int servers, int seconds, string? game)
+    /// <summary>The other transports carry datagrams of the same rates and sizes.</summary>
+    public static async Task<int> RunAsync(CapacityRun run)
     {
-        if (players <= SdkBots)
-        {
-            Console.Error.WriteLine($"The capacity benchmark needs more than {SdkBots} players.");
+        CapacityResult result;
+        await using (var mesh = await RunningMesh.StartAsync(run.Servers))
+            result = await run.PlayAsync(mesh);
+        Console.WriteLine($"\n{result}\n");
+
+        var (down, up) = result.Report.KilobitsPerSecond;
+        var snapshots = Math.Max((int)Math.Round(result.Light.SnapshotsPerSecond), 1);
+        var traffic = new Traffic(run.Players, PayloadBytes(up, ProtocolLimits.TickRate), PayloadBytes(down, snapshots), snapshots);
+        var plain = Baseline.Cores("plain", traffic, BaselineSeconds);
+        return Figure.Print(
+        [
+            new("bare UDP sockets, cores", plain),
+            new("  LiteNetLib, times that", Baseline.Cores("litenetlib", traffic, BaselineSeconds) / plain),
+            new("  game servers", result.Load.Cores / plain),
+            new("  with coordinators and relay", (MeshCores(result) + result.Load.RelayCores) / plain),
+            .. Conditions("", [result]),
+        ]);
+    }
+
+    /// <summary>
+    /// Two meshes run, one with the services of a checkout. The same bots visit them in turn, because the cores' speed drifts.
+    /// </summary>
+    public static async Task<int> CompareAsync(CapacityRun run, string checkout, int rounds)
+    {
+        if (!Checkout.HasBuilt(checkout, Checkout.Services))
             return 1;
+
+        await using var oldMesh = await Checkout.StartAsync(checkout, run.Servers);
+        await using var newMesh = await RunningMesh.StartAsync(run.Servers);
+        var (old, current) = (new List<CapacityResult>(), new List<CapacityResult>());
+        for (var round = 0; round < rounds; round++)
+        {
+            old.Add(await run.PlayAsync(oldMesh));
+            current.Add(await run.PlayAsync(newMesh));
+            Console.WriteLine($"\nThe old build\n{old[^1]}\n\nThis build\n{current[^1]}\n");
         }
 
-        var (report, load) = await PlayAsync(players, servers, seconds, game);
-        var light = report.Light!;
-        var traffic = new Traffic(players, PayloadBytes(report.KilobitsPerSecond.Up), PayloadBytes(report.KilobitsPerSecond.Down));
-        var plain = Baseline.Cores("plain", traffic, BaselineSeconds);
-        var liteNetLib = Baseline.Cores("litenetlib", traffic, BaselineSeconds);
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
+        return Figure.Print(
+        [
+            new("over the old build's: download", Ratio(result => result.Report.KilobitsPerSecond.Down.P50), Max: 0.55),
+            new("  head error within 5 m", Ratio(result => result.Seen.NearHeadMetres.P50), Max: Figure.OverBaselineMax),
+            new("  hand error within 5 m", Ratio(result => result.Seen.NearHandMetres.P50), Max: Figure.OverBaselineMax),
+            new("  input lag", Ratio(result => result.Report.Age.MillisecondsMean), Max: Figure.OverBaselineMax),
+            new("  head error of all who are shown", Ratio(result => result.Seen.HeadMetres.P50), Max: 1.3),
+            new("  CPU of game servers and coordinators", Ratio(MeshCores), Max: 0.85),
+            new("  CPU of the relay", Ratio(result => result.Load.RelayCores)),
+            .. Conditions("the old build: ", old),
+            .. Conditions("", current),
+        ]);
 
-            players {report.Players + light.Players} of {players}, game servers {servers}, in view {light.InView:0}, measured for {report.SecondsMeasured:0} s
-            {light.PlayingGame} of them play the game
-            per player and second: {light.InputsAppliedPerSecond:0.0} inputs applied, {light.SnapshotsPerSecond:0.0} snapshots received
-            {report.Transfers + light.Transfers} transfers, {report.Disconnects + light.Disconnects} sessions lost, {InputsLost(report)} inputs lost
-
-                            cores   vs bare
-            bare UDP        {plain,5:0.000}      1.00
-            LiteNetLib      {liteNetLib,5:0.000}     {liteNetLib / plain,5:0.00}
-            game servers    {load.Cores,5:0.000}     {load.Cores / plain,5:0.00}
-            coordinators    {load.CoordinatorCores,5:0.000}
-            load generator  {report.Cost.ProcessorPercent / 100,5:0.000}
-
-            game servers: {load.Cores / players * 1000:0.00} ms of CPU per player and second, {load.Megabytes:0} MB, tick p99 {load.TickMillisecondsP99:0.0} ms
-            by thread: {string.Join(", ", load.Threads.Select(thread => FormattableString.Invariant($"{thread.Name} {thread.Cores:0.000}")))}
-            SDK bots: input latency {report.Age.Milliseconds.P50:0} / {report.Age.Milliseconds.P99:0} ms (p50 / p99)
-            """));
-
-        var isLoaded = report.Players + light.Players == players && Math.Min(light.InputsAppliedPerSecond, light.SnapshotsPerSecond) >= RateMin;
-        if (!isLoaded)
-            Console.Error.WriteLine($"The figures do not count: all players must be connected, with at least {RateMin} inputs and snapshots per second.");
-        var isPlayed = game is null || light.PlayingGame == light.Players;
-        if (!isPlayed)
-            Console.Error.WriteLine($"The figures do not count: all light bots must play {game}.");
-        return isLoaded && isPlayed && InputsLost(report) == 0 ? 0 : 1;
+        double Ratio(Func<CapacityResult, double> value) =>
+            current.Zip(old, (ours, theirs) => value(ours) / value(theirs)).Order().ElementAt(rounds / 2);
     }
 
-    private static async Task<(CrowdReport Report, ServerLoad Load)> PlayAsync(int players, int servers, int seconds, string? game)
-    {
-        await using var mesh = await RunningMesh.StartAsync(servers);
-        string[] options = ["--light", $"{players - SdkBots}", "--relay", "0", "--behaviours", "wander=1"];
-        using var crowd = mesh.Begin(SdkBots, "good", seconds, game is null ? options : [.. options, "--game", game]);
-        return await ServerLoad.MeasureAsync(mesh, servers, crowd);
-    }
+    private static Figure[] Conditions(string build, List<CapacityResult> results) =>
+    [
+        new($"{build}players who are missing", results.Sum(result => result.Run.Players - result.Players), Max: 0),
+        new("  light bots that do not play the game",
+            results.Sum(result => result.Run.Game is null ? 0 : result.Light.Players - result.Light.PlayingGame), Max: 0),
+        new("  inputs applied per player and second", results.Min(result => result.Light.InputsAppliedPerSecond), Min: InputsMin),
+        new("  snapshots received", results.Min(result => result.Light.SnapshotsPerSecond), Min: SnapshotsMin),
+        new("  inputs lost", results.Sum(result => result.InputsLost), Max: 0),
+        new("  failovers", results.Sum(result => result.Failovers), Max: 0),
+    ];
 
-    private static long InputsLost(CrowdReport report) => report.Inputs.Lost + report.Inputs.SafeBroken + report.Light!.InputsLost;
+    private static double MeshCores(CapacityResult result) => result.Load.Cores + result.Load.CoordinatorCores;
 
-    private static int PayloadBytes(Quantiles kilobitsPerSecond) =>
-        Math.Max(1, (int)(kilobitsPerSecond.P50 * 1000 / 8 / ProtocolLimits.TickRate) - SealedConnection.Overhead);
+    private static int PayloadBytes(Quantiles kilobitsPerSecond, int datagramsPerSecond) =>
+        Math.Max(1, (int)(kilobitsPerSecond.P50 * 1000 / 8 / datagramsPerSecond) - SealedConnection.Overhead);
 }

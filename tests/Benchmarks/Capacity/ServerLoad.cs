@@ -18,6 +18,9 @@ internal sealed record ServerLoad(double Cores, IReadOnlyList<(string Name, doub
     /// <summary>CPU time per second of all coordinators.</summary>
     public double CoordinatorCores { get; private init; }
 
+    /// <summary>CPU time per second of the gateway. While nobody logs in, that is its relay's.</summary>
+    public double RelayCores { get; private init; }
+
     /// <summary>Waits until a crowd has left, and returns its report and the load of the time that the report covers.</summary>
     public static async Task<(CrowdReport Report, ServerLoad Load)> MeasureAsync(RunningMesh mesh, int servers, RunningMesh.Crowd crowd)
     {
@@ -46,6 +49,7 @@ internal sealed record ServerLoad(double Cores, IReadOnlyList<(string Name, doub
             samples.Select(sample => sample.TickMillisecondsP99).Order().ElementAt(samples.Count / 2))
         {
             CoordinatorCores = (last.CoordinatorSeconds - first.CoordinatorSeconds) / seconds,
+            RelayCores = (last.GatewaySeconds - first.GatewaySeconds) / seconds,
         };
     }
 }
@@ -55,6 +59,8 @@ internal sealed record ServerSample(
     DateTimeOffset At, double ProcessorSeconds, IReadOnlyList<(string Id, string Name, double Seconds)> Threads, double Megabytes, double TickMillisecondsP99)
 {
     public double CoordinatorSeconds { get; private init; }
+
+    public double GatewaySeconds { get; private init; }
 
     /// <summary>Also scrapes each server's metrics, as Prometheus would.</summary>
     public static async Task<ServerSample> TakeAsync(RunningMesh mesh, int servers)
@@ -74,6 +80,7 @@ internal sealed record ServerSample(
             tick)
         {
             CoordinatorSeconds = Enumerable.Range(0, 3).Sum(i => mesh.ProcessorTime(MeshMap.CoordinatorName(i)).TotalSeconds),
+            GatewaySeconds = mesh.ProcessorTime("gateway").TotalSeconds,
         };
     }
 }

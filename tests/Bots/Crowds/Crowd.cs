@@ -176,6 +176,11 @@ public sealed class Crowd
         }
 
         _light.Step();
+        for (var i = 0; i < _bots.Count; i++)
+        {
+            if ((i + _steps) % PictureEvery == 0)
+                _light.CompareWith(_bots[i].Client);
+        }
     }
 
     private void SayGoodbye()

@@ -48,7 +48,7 @@ internal sealed class CrowdCount(int asked, Crew crew, LightCrowd light)
             Failures = bots.Sum(bot => bot.Failures),
             Relogs = bots.Sum(bot => bot.Relogging.Count),
             KilobitsPerSecond = new BandwidthReport(m.DownKilobits.ToQuantiles(), m.UpKilobits.ToQuantiles()),
-            Age = new AgeReport(m.AgeTicks.ToQuantiles(), m.AgeMilliseconds.ToQuantiles()),
+            Age = new AgeReport(m.AgeTicks.ToQuantiles(), m.AgeMilliseconds.ToQuantiles(), Math.Round(m.AgeMilliseconds.Mean, 2)),
             CorrectionMetres = m.CorrectionMetres.ToQuantiles(),
             Others = new OthersReport(m.SeenMilliseconds.ToQuantiles(), m.HeadMetres.ToQuantiles(), m.HandMetres.ToQuantiles()),
             Inputs = new InputReport(

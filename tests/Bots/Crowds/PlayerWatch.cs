@@ -11,6 +11,9 @@ internal sealed class PlayerWatch(GameClient client, Measurements measurements)
     private const int InputsMax = 2 * ProtocolLimits.InputsOutstandingMax;
     private const double CorrectionMetresMin = 0.001;
 
+    /// <summary>A server sends more only while something near the player moves.</summary>
+    private const int SnapshotsPerSecondMin = ProtocolLimits.TickRate / 2;
+
     // When each input was made, by its number.
     private readonly (long Step, long Time)[] _made = new (long, long)[InputsMax];
     private readonly InputGaps _gaps = new();
@@ -72,6 +75,6 @@ internal sealed class PlayerWatch(GameClient client, Measurements measurements)
 
         measurements.DownKilobits.Add((_rated.Down - former.Down) * 8 / 1000.0 / seconds);
         measurements.UpKilobits.Add((_rated.Up - former.Up) * 8 / 1000.0 / seconds);
-        measurements.SnapshotsMissed.Add(Math.Max(0, Math.Round(ProtocolLimits.TickRate * seconds) - (_rated.Snapshots - former.Snapshots)));
+        measurements.SnapshotsMissed.Add(Math.Max(0, Math.Round(SnapshotsPerSecondMin * seconds) - (_rated.Snapshots - former.Snapshots)));
     }
 }

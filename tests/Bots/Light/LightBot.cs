@@ -1,16 +1,17 @@
 using System.Numerics;
-using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Client.Sessions;
+using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
+using Surroundings = PlanetarySurvival.Bots.Behaviours.Surroundings;
 
 namespace PlanetarySurvival.Bots.Light;
 
@@ -31,7 +32,8 @@ public sealed class LightBot : IDisposable
     private readonly IRoute _route;
     private Planet? _planet;
     private QuantisedPose _pose = QuantisedPose.Standing;
-    private float _speed;
+    private Vector3 _velocity;
+    private ushort _yaw;
     private TimeSpan _failedAt;
     private RegionId _region;
 
@@ -53,6 +55,25 @@ public sealed class LightBot : IDisposable
 
     /// <summary>Its position in the newest snapshot, in metres from the north pole.</summary>
     public Vector3 Feet { get; private set; }
+
+    public PlayerId Player => _session.Player;
+
+    /// <summary>
+    /// How it would see itself after its newest input, from the north pole; null unless it plays. In place of prediction, it keeps the
+    /// velocity of its newest snapshot.
+    /// </summary>
+    public AvatarView? Avatar
+    {
+        get
+        {
+            if (_session.State != ClientState.Playing || _planet is null)
+                return null;
+
+            var feet = Feet + _velocity * _inputs.Unapplied / ProtocolLimits.TickRate;
+            var facing = Upright.Facing(WorldPosition.From(Surroundings.Pole(_planet), feet), _yaw);
+            return AvatarView.Of(Player, new Placement(feet, facing), _pose);
+        }
+    }
 
     public bool InGame => _session.State is ClientState.Playing or ClientState.Waiting;
 
@@ -86,8 +107,12 @@ public sealed class LightBot : IDisposable
         if (before == ClientState.Failed && now - _failedAt > PauseAfterFailure)
             _session.Connect();
         _session.Advance();
-        if (_session.Acts && _inputs.TryAdd(_route.Next(new Surroundings(Feet)).Input))
-            _pose = _tracked.Next(_speed);
+        if (_session.Acts && _route.Next(new Surroundings(Feet)).Input is var input && _inputs.TryAdd(input))
+        {
+            _pose = _tracked.Next(_velocity.Length());
+            _yaw = input.Yaw;
+        }
+
         if (_session is { Primary: { Connected: true } primary, State: not ClientState.Leaving })
             _sender.Send(primary, _pose);
         _session.Send();
@@ -144,7 +169,7 @@ public sealed class LightBot : IDisposable
         _region = snapshot.Region;
         _inputs.Acknowledge(snapshot.AppliedInput, snapshot.SafeInput);
         Feet = WorldPosition.From(snapshot.Region.Origin, snapshot.Body.Position).RelativeTo(Surroundings.Pole(planet));
-        _speed = snapshot.Body.Velocity.Length();
+        _velocity = snapshot.Body.Velocity;
         _session.Play();
     }
 

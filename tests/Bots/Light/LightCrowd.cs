@@ -2,6 +2,9 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Numerics;
 using PlanetarySurvival.Bots.Reports;
+using PlanetarySurvival.Bots.Truth;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Bots.Light;
 
@@ -12,6 +15,8 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
     private const int ViewersMax = 100;
 
     private readonly List<LightBot> _bots = [];
+    private readonly Dictionary<PlayerId, LightBot> _byPlayer = [];
+    private readonly Sightings _sightings = new();
     private readonly Distribution _transferMilliseconds = new();
     private readonly long _begunAt = Stopwatch.GetTimestamp();
     private (TimeSpan At, long Inputs, long Snapshots) _measuredFrom;
@@ -41,7 +46,19 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
         }
     }
 
-    public void BeginMeasuring() => _measuredFrom = Totals;
+    /// <summary>Compares the picture that an SDK bot has just drawn with the light bots.</summary>
+    public void CompareWith(GameClient client)
+    {
+        if (_byPlayer.Count > 0 && client.State == ClientState.Playing)
+            _sightings.Look(client, _byPlayer);
+    }
+
+    public void BeginMeasuring()
+    {
+        _measuredFrom = Totals;
+        _sightings.Clear();
+        _bots.ForEach(bot => _byPlayer[bot.Player] = bot);
+    }
 
     /// <summary>Null if no light bots were asked for.</summary>
     public LightReport? Report()
@@ -60,6 +77,7 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
         {
             Queued = _bots.Count(bot => bot.IsQueued),
             PlayingGame = playing.Count(bot => bot.PlaysGame),
+            Seen = _sightings.Report(),
         };
     }
 

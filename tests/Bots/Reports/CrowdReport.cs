@@ -75,7 +75,7 @@ public sealed record CrowdReport
     /// <summary>Answers to actions, by what was done and how it ended.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyDictionary<string, long>> Actions { get; init; }
 
-    /// <summary>Snapshots that one player did not get in a second, of 90.</summary>
+    /// <summary>Snapshots that one player did not get in a second, of the 45 that are the least.</summary>
     public required Quantiles SnapshotsMissedPerSecond { get; init; }
 
     /// <summary>Each time that a player stood still against its will for a quarter of a second or more.</summary>
@@ -127,13 +127,19 @@ public sealed record LightReport(
 
     /// <summary>Those whose server has accepted the game that they named.</summary>
     public int PlayingGame { get; init; }
+
+    /// <summary>How the other bots see them.</summary>
+    public SightReport? Seen { get; init; }
 }
+
+/// <summary>From where players are drawn to where they are at that moment: all that are shown, and those within 5 m.</summary>
+public sealed record SightReport(Quantiles HeadMetres, Quantiles NearHeadMetres, Quantiles NearHandMetres);
 
 /// <summary>Kilobits of UDP payload that one player received and sent in a second.</summary>
 public sealed record BandwidthReport(Quantiles Down, Quantiles Up);
 
 /// <summary>How old the newest input was that a snapshot contained when it came, in steps of the client and by the clock.</summary>
-public sealed record AgeReport(Quantiles Ticks, Quantiles Milliseconds);
+public sealed record AgeReport(Quantiles Ticks, Quantiles Milliseconds, double MillisecondsMean);
 
 /// <summary>How long ago others were where they are seen, and how far from there.</summary>
 public sealed record OthersReport(Quantiles LateMilliseconds, Quantiles HeadMetres, Quantiles HandMetres);
