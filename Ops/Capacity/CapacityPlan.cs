@@ -21,10 +21,11 @@ internal sealed record CapacityPlan(
     // between servers and players is an estimate. On the same cores, the relay forwarded 113,000 datagrams a second.
     private const double CoresPerServer = 0.12;
     private const double CoresPerPlayer = 0.0048;
-    private const double RelayCoresPerPlayer = 2 * 90 / 113_000.0;
+    private const double RelayCoresPerPlayer = (90 + SnapshotsPerSecond) / 113_000.0;
 
-    // The payload, and 28 bytes of IP and UDP 90 times a second.
-    private const double KilobitsPerPlayer = 202 + 20;
+    // In that benchmark: the payload, and 28 bytes of IP and UDP for each snapshot.
+    private const double SnapshotsPerSecond = 52;
+    private const double KilobitsPerPlayer = 112 + 12;
 
     // About the busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
     private const double PeerKilobitsPerPlayer = 41;
