@@ -32,7 +32,7 @@ internal sealed class OwnerWatch(TickContext context, OwnedRegions regions, Repl
     /// <summary>At the end of a tick, whose frames usually make the pulse needless.</summary>
     public void Step()
     {
-        if (context.Tick % ReplicaProtocol.TicksPerState == 0)
+        if (context.Tick % ReplicaProtocol.TicksPerBeat == 0)
             SendPulses();
 
         Silent.Clear();

@@ -10,8 +10,8 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
     /// <summary>A heartbeat's reply arrives within 2.7 s or never.</summary>
     private const uint MapAgeTicksMax = 3 * ProtocolLimits.TickRate;
 
-    /// <summary>States of players go into the log 30 times a second; what must not wait is logged at once.</summary>
-    public const uint TicksPerState = 3;
+    /// <summary>Routine frames, such as ghosts, pulses and delayed answers, leave together 30 times a second.</summary>
+    public const uint TicksPerBeat = 3;
 
     /// <summary>Copies of terrain pause while a link has this much queued: an eighth of what would break it.</summary>
     private const int BacklogBytesMax = 1 << 20;
@@ -251,7 +251,7 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
         FlushDue(withPlayers: true, ref entityRoom);
         FlushDue(withPlayers: false, ref entityRoom);
         _backlog.Clear();
-        if (context.Tick % TicksPerState != 0)
+        if (context.Tick % TicksPerBeat != 0)
             return;
 
         foreach (var (region, (peer, epoch, number)) in _delayed)
@@ -276,7 +276,7 @@ internal sealed class ReplicaProtocol(TickContext context, OwnedRegions regions,
             if ((region.Players.Count > 0) != withPlayers)
                 continue;
 
-            if (region.IsAuthoritative && context.Tick % TicksPerState == 0)
+            if (region.IsAuthoritative && context.Tick % RegionLog.TicksPerMotion == 0)
                 LogStates(region);
 
             Flush(region, BacklogBytesMax, ref entityRoom);

@@ -42,7 +42,8 @@ internal sealed class Walkers(TickContext context, TerrainLedger terrain, SolidS
             var rests = entity.Record is { Body.IsAsleep: true, Gait: { Forward: 0, Jumps: false } } && route is null or { Forward: 0 };
             if (!rests || phase % TicksPerRestCheck == 0)
                 Move(region, entity, route);
-            if (entity.HasMoved && phase % TicksPerLog == 0)
+            var turn = entity.Record.Body.Id.Value % (TicksPerLog / RegionLog.TicksPerMotion);
+            if (entity.HasMoved && context.Tick % TicksPerLog == turn * RegionLog.TicksPerMotion)
                 region.Entities.LogUpdate(entity);
         }
     }

@@ -18,6 +18,9 @@ internal sealed class RegionLog
     /// <summary>Bytes of entities, and of edited terrain, that a copy takes in one tick: 12 MB a second.</summary>
     public const int CopyBytesPerTick = 1 << 17;
 
+    /// <summary>No player waits for motion, so all of it is logged in the same ticks, and shares frames and journal flushes.</summary>
+    public const uint TicksPerMotion = 6;
+
     private const uint AnswerTicksMax = ProtocolLimits.TickRate;
 
     /// <summary>Bytes of the largest entry of a fixed size.</summary>
