@@ -4,21 +4,18 @@ using PlanetarySurvival.ServiceDefaults;
 namespace PlanetarySurvival.Gateway.Passwords;
 
 /// <summary>
-/// Hashes one password at a time on a thread of its own with low priority, since a hash keeps a core busy for a tenth of a second. Who finds
-/// the queue full is told to come back.
+/// Hashes passwords on threads of its own with low priority, since a hash keeps a core busy for about 20 ms. Who finds the queue full is
+/// told to come back.
 /// </summary>
-internal sealed class PasswordQueue : IHostedService, IDisposable
+internal sealed class PasswordQueue(int threads = 1) : IHostedService, IDisposable
 {
-    /// <summary>How many may wait: about as many as are hashed before the SDK's request times out.</summary>
+    /// <summary>How many may wait for each thread: about as many as it hashes within <see cref="RetryAfterSeconds"/>.</summary>
     public const int WaitingMax = 100;
 
     /// <summary>What those are told that find it full.</summary>
     public const int RetryAfterSeconds = 2;
 
-    private readonly BlockingCollection<Work> _queue = new(WaitingMax);
-    private readonly Thread _thread;
-
-    public PasswordQueue() => _thread = new Thread(Run) { IsBackground = true, Name = "passwords" };
+    private readonly BlockingCollection<Work> _queue = new(threads * WaitingMax);
 
     /// <summary>Whether hashing gives way to the other threads of the machine.</summary>
     public bool HasLowPriority { get; init; } = true;
@@ -36,7 +33,9 @@ internal sealed class PasswordQueue : IHostedService, IDisposable
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        _thread.Start();
+        Argon2.Load();
+        for (var i = 0; i < threads; i++)
+            new Thread(Run) { IsBackground = true, Name = "passwords" }.Start();
         return Task.CompletedTask;
     }
 
@@ -49,7 +48,7 @@ internal sealed class PasswordQueue : IHostedService, IDisposable
         return Task.CompletedTask;
     }
 
-    /// <summary>Lets the thread end. Disposing the collection during a hash would throw on that thread and abort the process.</summary>
+    /// <summary>Lets the threads end. Disposing the collection during a hash would throw on its thread and abort the process.</summary>
     public void Dispose() => _queue.CompleteAdding();
 
     private void Run()
@@ -60,7 +59,7 @@ internal sealed class PasswordQueue : IHostedService, IDisposable
             work.Run();
     }
 
-    private Task<T>? TryAdd<T>(Func<T> hash, CancellationToken cancellation)
+    internal Task<T>? TryAdd<T>(Func<T> hash, CancellationToken cancellation)
     {
         var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
         try

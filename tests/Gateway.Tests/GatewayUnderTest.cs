@@ -63,7 +63,7 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
         foreach (var (name, value) in settings ?? new Dictionary<string, string>())
             environment[name] = value;
 
-        // At full cost a hash takes 0.1 s of a core, and the tests need hundreds. The prefix is that of GatewayFixture.NewName.
+        // At full cost a hash takes 20 ms of a core, and the tests need hundreds. The prefix is that of GatewayFixture.NewName.
         if (!Soak.IsOn && environment["ASPNETCORE_ENVIRONMENT"] == "Development")
             environment.TryAdd("Accounts__CheapHashPrefix", "Player-");
 

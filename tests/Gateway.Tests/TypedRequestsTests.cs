@@ -1,8 +1,6 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Org.BouncyCastle.Crypto.Generators;
-using Org.BouncyCastle.Crypto.Parameters;
 using PlanetarySurvival.Gateway.Passwords;
 using PlanetarySurvival.Gateway.Tests.Mesh;
 using PlanetarySurvival.Storage;
@@ -75,11 +73,10 @@ public sealed class TypedRequestsTests(GatewayFixture fixture) : IClassFixture<G
     [InlineData(Decomposed)]
     public void A_hash_of_the_decomposed_form_still_verifies(string typed)
     {
-        var (salt, hash, argon2) = (new byte[16], new byte[32], new Argon2BytesGenerator());
-        argon2.Init(new Argon2Parameters.Builder(Argon2Parameters.Argon2id).WithMemoryAsKB(8).WithIterations(2).WithSalt(salt).Build());
-        argon2.GenerateBytes(Encoding.UTF8.GetBytes(Decomposed), hash);
+        // By libargon2 0~20171227.
+        const string Stored = "$argon2id$v=19$m=8,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$LZSlIcCuMNrkQJDMCIE0CUl/xlLb0E/MM0kbUcoD0wU";
 
-        Assert.True(PasswordHash.Verify(typed, $"$argon2id$v=19$m=8,t=2,p=1${Convert.ToBase64String(salt)}${Convert.ToBase64String(hash)}"));
+        Assert.True(PasswordHash.Verify(typed, Stored));
     }
 
     [Theory]
