@@ -8,11 +8,11 @@ namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
 /// The clients' UDP port. Datagrams that a relay passed on have its label before them; it is taken off here, and put before whatever goes back that way.
-/// At a time, one thread may receive, one may answer handshakes, and one may send the rest.
+/// Those of one relay travel in bundles. At a time, one thread may receive, one may answer handshakes, and one may send the rest.
 /// </summary>
 internal sealed class NativeSocket : IDisposable
 {
-    private const int BytesMax = RelayLabel.Size + TransportLimits.DatagramBytesMax;
+    private const int BytesMax = RelayBundle.BytesMax;
 
     private readonly DatagramPort _port;
     private readonly DatagramReader _reader;
@@ -20,7 +20,13 @@ internal sealed class NativeSocket : IDisposable
     private readonly RelaySeal _relays;
     private readonly ServerMetrics _metrics;
     private readonly SocketAddress _answered;
+    private readonly SocketAddress _relay;
     private readonly byte[] _labelled = new byte[BytesMax];
+    private readonly RelayBundler _bundler = new();
+
+    // The entries of the last bundle that have not been received yet lie at the end.
+    private readonly byte[] _entries = new byte[BytesMax];
+    private int _entryBytes;
     private long _deadline = long.MaxValue;
 
     public NativeSocket(EndpointOptions endpoints, RelaySeal relays, ServerMetrics metrics)
@@ -28,6 +34,7 @@ internal sealed class NativeSocket : IDisposable
         (_relays, _metrics) = (relays, metrics);
         _port = new DatagramPort(endpoints.Host, error => metrics.PacketDropped(ReasonOf(error)), endpoints.BatchDatagrams);
         (_reader, _writer, _answered) = (new DatagramReader(_port, BytesMax + 1), new DatagramWriter(_port, BytesMax), _port.NewAddress());
+        _relay = _port.NewAddress();
     }
 
     public Traffic Traffic => new(_port.BytesReceived, _port.BytesSent, _port.DatagramsReceived, _port.DatagramsSent);
@@ -39,7 +46,7 @@ internal sealed class NativeSocket : IDisposable
     public int ReceiveBufferBytes => _port.ReceiveBufferBytes;
 
     /// <inheritdoc cref="DatagramReader.IsDrained"/>
-    public bool IsDrained => _reader.IsDrained;
+    public bool IsDrained => _entryBytes == 0 && _reader.IsDrained;
 
     /// <summary>When the last datagram arrived, in clock microseconds.</summary>
     public long ArrivedAt => MonotonicClock.NowMicroseconds - _reader.AgeMicroseconds;
@@ -53,7 +60,7 @@ internal sealed class NativeSocket : IDisposable
     /// <summary>See <see cref="DatagramReader.TryReceive"/>. The datagram is also empty if its label is forged.</summary>
     public bool TryReceive(bool wait, out ReadOnlySpan<byte> datagram, out NetworkAddress from)
     {
-        var isReceived = _reader.TryReceive(wait, out datagram);
+        var isReceived = TryTakeNext(wait, out datagram);
         from = datagram.IsEmpty ? default : NetworkAddress.From(_reader.From);
         if (!RelayLabel.IsOn(datagram))
             return isReceived;
@@ -65,7 +72,9 @@ internal sealed class NativeSocket : IDisposable
         }
         else
         {
+            // The rest of its bundle goes too, so a forged bundle costs no more than a forged datagram.
             _metrics.PacketDropped(DropReason.Forged);
+            _entryBytes = 0;
             datagram = default;
         }
 
@@ -84,24 +93,42 @@ internal sealed class NativeSocket : IDisposable
     /// <summary>Sends one datagram by the next <see cref="Flush"/>, or loses and counts it.</summary>
     public void Send(ReadOnlySpan<byte> datagram, ClientRoute to, long deadline = long.MaxValue)
     {
-        to.Label.CopyTo(_labelled, 0);
-        datagram.CopyTo(_labelled.AsSpan(to.Label.Length));
-        _writer.Add(_labelled.AsSpan(0, to.Label.Length + datagram.Length), to.Address);
+        if (to.Label is [])
+        {
+            _writer.Add(datagram, to.Address);
+        }
+        else
+        {
+            to.Label.CopyTo(_labelled, 0);
+            datagram.CopyTo(_labelled.AsSpan(to.Label.Length));
+            _bundler.Add(_labelled.AsSpan(0, to.Label.Length + datagram.Length), NetworkAddress.From(to.Address));
+        }
+
         _deadline = Math.Min(_deadline, deadline);
-        if (_writer.IsFull)
+        if (_writer.Count + _bundler.Count == DatagramWriter.Capacity || _bundler.IsFull)
             Flush();
     }
 
     /// <summary>Sends what was collected, unless the process was paused meanwhile until a lease had expired (invariant I1).</summary>
     public void Flush()
     {
-        if (_writer.Count > 0 && MonotonicClock.NowMicroseconds >= _deadline)
+        var collected = _writer.Count + _bundler.Entries;
+        if (collected > 0 && MonotonicClock.NowMicroseconds >= _deadline)
         {
-            for (var i = 0; i < _writer.Count; i++)
+            for (var i = 0; i < collected; i++)
                 _metrics.PacketDropped(DropReason.PermissionGone);
             _writer.Clear();
+            _bundler.Clear();
         }
 
+        for (var i = 0; i < _bundler.Count; i++)
+        {
+            var bundle = _bundler.Datagram(i, out var relay);
+            relay.CopyTo(_relay);
+            _writer.Add(bundle, _relay);
+        }
+
+        _bundler.Clear();
         _writer.Flush(MayWait);
         _deadline = long.MaxValue;
     }
@@ -123,6 +150,25 @@ internal sealed class NativeSocket : IDisposable
         SocketError.WouldBlock => DropReason.SendingBehind,
         _ => DropReason.SocketError,
     };
+
+    // A malformed bundle is returned whole, and dropped like any datagram of an unknown kind.
+    private bool TryTakeNext(bool wait, out ReadOnlySpan<byte> datagram)
+    {
+        if (_entryBytes == 0)
+        {
+            var isReceived = _reader.TryReceive(wait, out datagram);
+            if (!RelayBundle.TryRead(datagram, out var entries))
+                return isReceived;
+
+            _entryBytes = entries.Length;
+            entries.CopyTo(_entries.AsSpan(^_entryBytes));
+        }
+
+        ReadOnlySpan<byte> rest = _entries.AsSpan(^_entryBytes);
+        datagram = RelayBundle.Take(ref rest);
+        _entryBytes = rest.Length;
+        return true;
+    }
 
     // Returns the length of the label.
     private int Route(in NetworkAddress client, SocketAddress address, Span<byte> label)

@@ -1,4 +1,3 @@
-using System.Net;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.ServiceDefaults;
@@ -17,40 +16,36 @@ internal sealed partial class Relay : IHostedService, IDisposable
     /// <summary>So many may come at once, after they were held up on the way.</summary>
     public const int PlayerDatagramsAtOnce = 1000;
 
-    // The label is longer than the route that it replaces.
-    private const int Offset = RelayLabel.Size - RelayRoute.Size;
-    private const int BudgetPlaces = 1 << 16;
-
     private static readonly TimeSpan LingerIdleTimeout = TimeSpan.FromSeconds(2);
 
     private readonly EndpointOptions _endpoints;
-    private readonly RelayServers _servers;
     private readonly RelayMetrics _metrics;
     private readonly TimeProvider _time;
     private readonly ILogger<Relay> _logger;
-    private readonly int _perAddress;
     private readonly TimeSpan _lingerMax;
-    private readonly RelaySeal _seal;
-    private readonly TrafficBudget _budget = new((ulong)Random.Shared.NextInt64(), BudgetPlaces);
-    private readonly byte[] _labelled = new byte[Offset + TransportLimits.DatagramBytesMax + 1];
     private readonly DatagramPort _outside;
     private readonly DatagramPort _inside;
     private readonly Thread _toServers;
     private readonly Thread _toPlayers;
 
     public Relay(
-        IOptions<EdgeOptions> edge, IOptions<EndpointOptions> endpoints, IOptions<TicketOptions> tickets, RelayServers servers, RelayMetrics metrics,
-        TimeProvider time, ILogger<Relay> logger)
+        IOptions<EdgeOptions> edge, IOptions<EndpointOptions> endpoints, IOptions<TicketOptions> tickets, RelayServers servers,
+        RelayMetrics metrics, TimeProvider time, ILogger<Relay> logger, Action<TimeSpan>? sleep = null)
     {
-        (_endpoints, _servers, _metrics, _time, _logger) = (endpoints.Value, servers, metrics, time, logger);
-        (_perAddress, _lingerMax, _seal) = (edge.Value.AddressDatagramsPerSecond, edge.Value.LingerMax, new RelaySeal(tickets.Value.Secret));
+        _endpoints = endpoints.Value;
+        _metrics = metrics;
+        _time = time;
+        _logger = logger;
+        _lingerMax = edge.Value.LingerMax;
         _outside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError), _endpoints.BatchDatagrams);
         _inside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError), _endpoints.BatchDatagrams);
-        _toServers = new Thread(PassToServers) { Name = "To servers", IsBackground = true };
-        _toPlayers = new Thread(PassToPlayers) { Name = "To players", IsBackground = true };
-    }
 
-    private delegate RelayFate Passing(ReadOnlySpan<byte> datagram, SocketAddress from, SocketAddress to, DatagramWriter writer);
+        var seal = new RelaySeal(tickets.Value.Secret);
+        var perAddress = edge.Value.AddressDatagramsPerSecond;
+        var inbound = new InboundLane(_outside, _inside, seal, servers, perAddress, metrics, time, sleep ?? Thread.Sleep);
+        _toServers = new Thread(inbound.Run) { Name = "To servers", IsBackground = true };
+        _toPlayers = new Thread(new OutboundLane(_inside, _outside, seal, metrics).Run) { Name = "To players", IsBackground = true };
+    }
 
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken)
@@ -103,72 +98,6 @@ internal sealed partial class Relay : IHostedService, IDisposable
         }
 
         return true;
-    }
-
-    private void PassToServers() => Pass(_outside, _inside, TransportLimits.DatagramBytesMax + 1, PassToServer);
-
-    private void PassToPlayers() => Pass(_inside, _outside, RelayLabel.Size + TransportLimits.DatagramBytesMax, PassToPlayer);
-
-    /// <summary>What arrives together leaves together, so batches grow with the load and add no delay.</summary>
-    private void Pass(DatagramPort source, DatagramPort target, int bytesMax, Passing pass)
-    {
-        var (reader, writer, to) = (new DatagramReader(source, bytesMax), new DatagramWriter(target, Offset + bytesMax), target.NewAddress());
-        while (true)
-        {
-            var isReceived = reader.TryReceive(wait: writer.Count == 0, out var datagram);
-            if (!isReceived && writer.Count == 0)
-                return;
-
-            if (!datagram.IsEmpty)
-                _metrics.Count(pass(datagram, reader.From, to, writer));
-            if (writer.Count > 0 && (!isReceived || writer.IsFull || reader.IsDrained))
-                writer.Flush(wait: true);
-        }
-    }
-
-    private RelayFate PassToServer(ReadOnlySpan<byte> datagram, SocketAddress from, SocketAddress to, DatagramWriter writer)
-    {
-        if (!RelayRoute.TryRead(datagram, out var route))
-            return RelayFate.Malformed;
-        if (!_seal.IsGenuine(route.Pass))
-            return RelayFate.Forged;
-        if (route.Pass.Expires <= _time.GetUtcNow().ToUnixTimeSeconds())
-            return RelayFate.Expired;
-
-        var player = NetworkAddress.From(from);
-        if (!MayPass(player, route.Pass.Holder))
-            return RelayFate.TooMany;
-        if (!_servers.TryFind(route.Server, out var server) || !server.Fits(to.Family))
-            return RelayFate.UnknownServer;
-
-        server.CopyTo(to);
-        var labelled = _labelled.AsSpan(0, Offset + datagram.Length);
-        datagram.CopyTo(labelled[Offset..]);
-        _seal.Label(player, labelled);
-        writer.Add(labelled, to);
-        return RelayFate.ToServer;
-    }
-
-    // A player's budget is one for each address: who overhears a pass uses up nothing of its holder's.
-    private bool MayPass(in NetworkAddress player, uint holder)
-    {
-        var now = _time.GetTimestamp() / (_time.TimestampFrequency / 1_000_000);
-        var (high, low) = player.Host;
-        return _budget.TryTake((high ^ (ulong)holder << 32 ^ 1, low), PlayerDatagramsAtOnce, PlayerDatagramsPerSecond, now) &&
-            _budget.TryTake((high, low), _perAddress, _perAddress, now);
-    }
-
-    private RelayFate PassToPlayer(ReadOnlySpan<byte> datagram, SocketAddress from, SocketAddress to, DatagramWriter writer)
-    {
-        if (!_seal.TryRead(datagram, out var player) || !player.Fits(to.Family))
-            return RelayFate.ForgedLabel;
-
-        player.CopyTo(to);
-        if (datagram[RelayLabel.Size..] is [(byte)DatagramKind.RelayProbe, _, _, _, _])
-            _inside.Send(datagram, from);
-        else
-            writer.Add(datagram[RelayLabel.Size..], to);
-        return RelayFate.ToPlayer;
     }
 
     private static partial class Log

@@ -13,7 +13,7 @@ internal sealed class RelayServers : IDisposable
 {
     private readonly MeshBoard _board;
     private readonly int? _liteNetLibOffset;
-    private volatile FrozenDictionary<ulong, NetworkAddress> _addresses = FrozenDictionary<ulong, NetworkAddress>.Empty;
+    private volatile FrozenDictionary<ulong, ServerPort> _addresses = FrozenDictionary<ulong, ServerPort>.Empty;
     private Place[] _known = [];
     private Task _following = Task.CompletedTask;
 
@@ -24,8 +24,8 @@ internal sealed class RelayServers : IDisposable
         Follow(_board.Current);
     }
 
-    /// <summary>The address of a server. False if the map has none of this number.</summary>
-    public bool TryFind(ulong server, out NetworkAddress address) => _addresses.TryGetValue(server, out address);
+    /// <summary>A port of a server. False if the map has none of this number.</summary>
+    public bool TryFind(ulong server, out ServerPort port) => _addresses.TryGetValue(server, out port);
 
     public void Dispose() => _board.Changed -= Follow;
 
@@ -46,11 +46,11 @@ internal sealed class RelayServers : IDisposable
         _known = found.All(server => server.Address is not null) ? places : [];
     }
 
-    private IEnumerable<KeyValuePair<ulong, NetworkAddress>> PortsOf(string server, NetworkAddress game)
+    private IEnumerable<KeyValuePair<ulong, ServerPort>> PortsOf(string server, NetworkAddress game)
     {
-        yield return new(RelayRoute.NumberOf(server), game);
-        if (_liteNetLibOffset is { } offset)
-            yield return new(RelayRoute.LiteNetNumberOf(server), game with { Port = (ushort)(game.Port + offset) });
+        yield return new(RelayRoute.NumberOf(server), new(game, TakesBundles: true));
+        if (game.Port + _liteNetLibOffset is { } port)
+            yield return new(RelayRoute.LiteNetNumberOf(server), new(game with { Port = (ushort)port }, TakesBundles: false));
     }
 
     private static async Task<NetworkAddress?> FindAsync(Place place)
@@ -72,3 +72,6 @@ internal sealed class RelayServers : IDisposable
 
     private readonly record struct Place(string Name, Guid Incarnation, string Host, ushort Port);
 }
+
+/// <summary>A game server's port. That of LiteNetLib takes no bundles, because the library reads one packet from each datagram.</summary>
+internal readonly record struct ServerPort(NetworkAddress Address, bool TakesBundles);

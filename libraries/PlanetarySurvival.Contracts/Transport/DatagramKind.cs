@@ -31,4 +31,7 @@ internal enum DatagramKind : byte
     LiteNetCookie = 9,
     /// <summary>A connection id (4) that a game server sends to the relay of a silent client, and that the relay sends back.</summary>
     RelayProbe = 10,
+
+    /// <summary>A <see cref="RelayBundle"/>, between relays and game servers.</summary>
+    Bundle = 11,
 }

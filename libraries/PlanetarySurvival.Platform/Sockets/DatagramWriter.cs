@@ -10,13 +10,16 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// <param name="bytesMax">The length of the longest datagram.</param>
 public sealed class DatagramWriter(DatagramPort port, int bytesMax)
 {
+    /// <summary>The most datagrams that can wait for <see cref="Flush"/>.</summary>
+    public const int Capacity = DatagramBatch.Capacity;
+
     private readonly DatagramBatch? _batch = port.IsBatched ? new DatagramBatch(bytesMax) : null;
 
     /// <summary>Datagrams that wait for <see cref="Flush"/>.</summary>
     public int Count { get; private set; }
 
     /// <summary>Whether <see cref="Flush"/> must come before the next <see cref="Add"/>.</summary>
-    public bool IsFull => Count == DatagramBatch.Capacity;
+    public bool IsFull => Count == Capacity;
 
     /// <summary>Copies a datagram.</summary>
     public void Add(ReadOnlySpan<byte> datagram, SocketAddress to)

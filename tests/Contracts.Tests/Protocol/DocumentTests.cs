@@ -18,7 +18,7 @@ public partial class DocumentTests
     private static readonly string Document = File.ReadAllText(SourceRoot.Find("docs/protocol.md"));
 
     // Clients never read these, so only the code describes them.
-    private static readonly string[] Opaque = ["Ticket", "TicketSeal", "RelayPass", "RelayLabel"];
+    private static readonly string[] Opaque = ["Ticket", "TicketSeal", "RelayPass", "RelayLabel", "RelayBundle"];
 
     [Fact]
     public void Every_hex_example_is_what_the_code_writes()

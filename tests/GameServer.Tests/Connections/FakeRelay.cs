@@ -60,14 +60,22 @@ internal sealed class FakeRelay : IDisposable
         var (datagram, from) = (new byte[2048], new SocketAddress(AddressFamily.InterNetwork));
         while (_inside.ReceiveFrom(datagram, SocketFlags.None, from) is > 0 and var length)
         {
-            Interlocked.Increment(ref _answers);
-            Assert.True(_seal.TryRead(datagram.AsSpan(0, length), out var client));
-            Assert.Equal(NetworkAddress.From(_client), client);
-            if (datagram[RelayLabel.Size] != (byte)DatagramKind.RelayProbe)
-                _outside.SendTo(datagram.AsSpan(RelayLabel.Size, length - RelayLabel.Size), SocketFlags.None, _client);
-            else if (AnswersProbes)
-                _inside.SendTo(datagram.AsSpan(0, length), SocketFlags.None, from);
+            if (!RelayBundle.TryRead(datagram.AsSpan(0, length), out var entries))
+                PassOut(datagram.AsSpan(0, length), from);
+            while (!entries.IsEmpty)
+                PassOut(RelayBundle.Take(ref entries), from);
         }
+    }
+
+    private void PassOut(ReadOnlySpan<byte> labelled, SocketAddress from)
+    {
+        Interlocked.Increment(ref _answers);
+        Assert.True(_seal.TryRead(labelled, out var client));
+        Assert.Equal(NetworkAddress.From(_client), client);
+        if (labelled[RelayLabel.Size] != (byte)DatagramKind.RelayProbe)
+            _outside.SendTo(labelled[RelayLabel.Size..], SocketFlags.None, _client);
+        else if (AnswersProbes)
+            _inside.SendTo(labelled, SocketFlags.None, from);
     }
 
     private static void UntilDisposed(Action pass)

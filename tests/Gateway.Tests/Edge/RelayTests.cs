@@ -1,7 +1,9 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Gateway.Edge;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Tests.Edge;
 
@@ -39,11 +41,49 @@ public class RelayTests
             relay.Post([number]);
         }
 
-        var passed = Array.ConvertAll(numbers, _ => relay.Receive(relay.Server));
+        var passed = Array.ConvertAll(numbers, _ => relay.ReceiveUnpacked());
         foreach (var (labelled, from) in passed)
             relay.Server.SendTo(labelled, from);
 
         Assert.Equal(numbers, numbers.SelectMany(_ => relay.Receive(relay.Player).Datagram));
+    }
+
+    [Fact]
+    public void Datagrams_that_come_together_are_bundled_except_for_LiteNetLib_and_only_they_make_the_relay_gather()
+    {
+        using var sleeps = new BlockingCollection<TimeSpan>();
+        using var relay = new RelayUnderTest(sleep: sleeps.Add);
+        Assert.SkipUnless(HostPlatform.IsLinux, "Only Linux gathers.");
+        const string LiteNet = $"{RelayUnderTest.ServerName}/litenetlib";
+
+        relay.PostTogether(relay.Routed([1]), relay.Routed([2], LiteNet), relay.Routed([3], LiteNet), relay.Routed([4]));
+
+        Assert.True(RelayBundle.TryRead(relay.Receive(relay.Server).Datagram, out var entries));
+        Assert.Equal([1], RelayBundle.Take(ref entries)[RelayLabel.Size..].ToArray());
+        Assert.Equal([4], RelayBundle.Take(ref entries)[RelayLabel.Size..].ToArray());
+        Assert.Equal([2], relay.Receive(relay.LiteNetServer).Datagram[RelayLabel.Size..]);
+        Assert.Equal([3], relay.Receive(relay.LiteNetServer).Datagram[RelayLabel.Size..]);
+
+        // The relay has decided whether to sleep by the time that it passes the next datagram on.
+        relay.Post(relay.Routed([5]));
+        relay.Receive(relay.Server);
+        Assert.Equal([TimeSpan.FromMilliseconds(1)], sleeps);
+    }
+
+    [Fact]
+    public void Of_a_servers_bundle_only_entries_with_a_good_label_reach_a_player_and_nothing_of_a_malformed_one()
+    {
+        using var relay = new RelayUnderTest();
+        relay.Send(relay.Routed([1]));
+        var (labelled, from) = relay.Receive(relay.Server);
+        var label = labelled[..RelayLabel.Size];
+        byte[] forged = [.. label[..^1], (byte)~label[^1]];
+
+        relay.Server.SendTo([11, 32, 0, .. label, 2, 33, 0, .. label, 3], from);
+        relay.Server.SendTo([11, 32, 0, .. label, 4, 32, 0, .. forged, 5, 32, 0, .. label, 6], from);
+
+        Assert.Equal([4, 6], [.. relay.Receive(relay.Player).Datagram, .. relay.Receive(relay.Player).Datagram]);
+        Assert.Equal(2, relay.Metrics[RelayFate.ForgedLabel]);
     }
 
     [Fact]

@@ -24,24 +24,29 @@ internal sealed class RelayUnderTest : IDisposable
     private readonly Relay _relay;
     private readonly IPEndPoint _address = new(IPAddress.Loopback, FreePorts.Next());
     private readonly byte[] _buffer = new byte[2048];
+    private readonly Queue<(byte[] Datagram, EndPoint From)> _unpacked = [];
     private long _sent;
 
-    public RelayUnderTest(string host = "127.0.0.1", int perAddress = 100_000, TimeSpan lingerMax = default, bool batches = true)
+    public RelayUnderTest(
+        string host = "127.0.0.1", int perAddress = 100_000, TimeSpan lingerMax = default, bool batches = true,
+        Action<TimeSpan>? sleep = null)
     {
         var board = new MeshBoard(1);
-        _servers = new RelayServers(board, Options.Create(new EndpointOptions()));
+        var offset = ((IPEndPoint)LiteNetServer.LocalEndPoint!).Port - ((IPEndPoint)Server.LocalEndPoint!).Port;
+        _servers = new RelayServers(board, Options.Create(new EndpointOptions { LiteNetLibOffset = offset }));
         _relay = new Relay(
             Options.Create(new EdgeOptions { AddressDatagramsPerSecond = perAddress, LingerMax = lingerMax }),
             Options.Create(new EndpointOptions { Host = host, Edge = _address.Port, BatchDatagrams = batches }),
             Options.Create(new TicketOptions { Secret = GatewayUnderTest.TicketSecret }), _servers,
-            Metrics = new RelayMetrics(_services.GetRequiredService<IMeterFactory>()), Clock, new LoggerFactory([Logs]).CreateLogger<Relay>());
+            Metrics = new RelayMetrics(_services.GetRequiredService<IMeterFactory>()), Clock,
+            new LoggerFactory([Logs]).CreateLogger<Relay>(), sleep);
         board.Post(0, new CoordinatorView(new Leadership(), Map(), null));
         _relay.StartAsync(default);
     }
 
     public static RelaySeal Seal { get; } = new(GatewayUnderTest.TicketSecret);
 
-    public FakeTimeProvider Clock { get; } = new(DateTimeOffset.UtcNow);
+    public HeldClock Clock { get; } = new();
 
     public CapturedLogs Logs { get; } = new();
 
@@ -50,6 +55,8 @@ internal sealed class RelayUnderTest : IDisposable
     public Socket Player { get; } = Open();
 
     public Socket Server { get; } = Open();
+
+    public Socket LiteNetServer { get; } = Open();
 
     public static Socket Open(int port = 0)
     {
@@ -87,6 +94,35 @@ internal sealed class RelayUnderTest : IDisposable
         return (_buffer[..length], from);
     }
 
+    /// <summary>The next labelled datagram for the server, whether or not it comes in a bundle.</summary>
+    public (byte[] Datagram, EndPoint From) ReceiveUnpacked()
+    {
+        if (_unpacked.Count == 0)
+        {
+            var (datagram, from) = Receive(Server);
+            if (!RelayBundle.TryRead(datagram, out var entries))
+                return (datagram, from);
+            while (!entries.IsEmpty)
+                _unpacked.Enqueue((RelayBundle.Take(ref entries).ToArray(), from));
+        }
+
+        return _unpacked.Dequeue();
+    }
+
+    /// <summary>Sends datagrams while the relay is held up by an earlier one, so that it receives them together.</summary>
+    public void PostTogether(params byte[][] datagrams)
+    {
+        lock (Clock.Hold)
+        {
+            var readings = Clock.Readings;
+            Post(Routed([0]));
+            Assert.True(SpinWait.SpinUntil(() => Clock.Readings > readings, Wait.Limit), "The relay has not taken the datagram.");
+            Array.ForEach(datagrams, Post);
+        }
+
+        Assert.Equal([0], ReceiveUnpacked().Datagram[RelayLabel.Size..]);
+    }
+
     public Task StopAsync() => _relay.StopAsync(default);
 
     public void Dispose()
@@ -96,6 +132,7 @@ internal sealed class RelayUnderTest : IDisposable
         _services.Dispose();
         Player.Dispose();
         Server.Dispose();
+        LiteNetServer.Dispose();
     }
 
     private long Decided => Enum.GetValues<RelayFate>().Where(fate => fate is not (RelayFate.ToPlayer or RelayFate.ForgedLabel)).Sum(fate => Metrics[fate]);
@@ -112,5 +149,22 @@ internal sealed class RelayUnderTest : IDisposable
             Addresses = new ServerAddresses { GameHost = "127.0.0.1", GamePort = port },
         });
         return map;
+    }
+
+    /// <summary>Whoever asks it for a timestamp waits for <see cref="Hold"/>.</summary>
+    internal sealed class HeldClock() : FakeTimeProvider(DateTimeOffset.UtcNow)
+    {
+        private int _readings;
+
+        public Lock Hold { get; } = new();
+
+        public int Readings => Volatile.Read(ref _readings);
+
+        public override long GetTimestamp()
+        {
+            Interlocked.Increment(ref _readings);
+            lock (Hold)
+                return base.GetTimestamp();
+        }
     }
 }
