@@ -45,6 +45,7 @@ internal sealed class PeerEndpoint(
         {
             var room = Math.Min(options.Value.Seats - status.Entities, governor.RoomBeside(status.Entities));
             reply.QueuePosition = (uint)logins.Ask(player, request.WaitingSince, room, status.Present.ContainsKey);
+            reply.RoomSoon = governor.HasRoomSoon(reply.QueuePosition, options.Value.Seats - status.Entities);
         }
         else if (request.ReadRecord && await store.ReadPlaceAsync(player, context.CancellationToken) is { } record)
         {
