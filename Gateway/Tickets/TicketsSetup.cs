@@ -73,7 +73,7 @@ internal static class TicketsSetup
         if (wait is { QueuePosition: > 0 })
         {
             var place = new Dictionary<string, object?> { ["queuePosition"] = wait.QueuePosition, ["queuePass"] = passes.Issue(player, since) };
-            return Problems.ComeBack(context, wait.Reason, QueueRetryAfterSeconds, place);
+            return Problems.ComeBack(context, wait.Reason, wait.HasRoomSoon ? RetryAfterSeconds : QueueRetryAfterSeconds, place);
         }
 
         return ticket is not null

@@ -49,7 +49,8 @@ internal sealed class Whereabouts(MeshBoard board, PlayerHints hints, GameServer
         {
             null => (null, new("A game server that may be hosting the player is unreachable.")),
             { Presence: Presence.Moving } => (null, new("The player is being transferred between servers.")),
-            { QueuePosition: > 0 and var position } => (null, new($"The player's server is full. The player is number {position} in the queue.", position)),
+            { QueuePosition: > 0 and var position, RoomSoon: var isShort } =>
+                (null, new($"The player's server is full. The player is number {position} in the queue.", position, isShort)),
             _ => (owner, null),
         };
     }
@@ -72,4 +73,4 @@ internal sealed class Whereabouts(MeshBoard board, PlayerHints hints, GameServer
 }
 
 /// <summary>Why a player gets no ticket now, and its position in the login queue; 0 if it does not wait for room.</summary>
-internal sealed record LoginDelay(string Reason, uint QueuePosition = 0);
+internal sealed record LoginDelay(string Reason, uint QueuePosition = 0, bool HasRoomSoon = false);

@@ -27,7 +27,7 @@ public sealed class LoginQueueTests(GatewayFixture fixture) : IClassFixture<Gate
         fixture.Mesh.Servers[0].Locate = request =>
         {
             since.Add(request.WaitingSince);
-            return new LocateReply { QueuePosition = position };
+            return new LocateReply { QueuePosition = position, RoomSoon = position == 1 };
         };
 
         var pass = await WaitAsync(fixture.Gateway, "");
@@ -42,7 +42,8 @@ public sealed class LoginQueueTests(GatewayFixture fixture) : IClassFixture<Gate
         {
             using var answer = await gateway.PostAsync($"/v1/tickets?pass={known}", null, token);
             var problem = await answer.Content.ReadFromJsonAsync<JsonElement>();
-            Assert.Equal((HttpStatusCode.ServiceUnavailable, "4"), (answer.StatusCode, answer.Headers.RetryAfter?.ToString()));
+            var retryAfter = position == 1 ? "1" : "4";
+            Assert.Equal((HttpStatusCode.ServiceUnavailable, retryAfter), (answer.StatusCode, answer.Headers.RetryAfter?.ToString()));
             Assert.Equal(position, problem.GetProperty("queuePosition").GetUInt32());
             return problem.GetProperty("queuePass").GetString()!;
         }

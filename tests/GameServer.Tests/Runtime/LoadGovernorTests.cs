@@ -37,6 +37,38 @@ public sealed class LoadGovernorTests
     }
 
     [Fact]
+    public void An_idle_server_takes_a_hundred_at_once_and_more_only_when_the_load_shows_what_they_cost()
+    {
+        Run(players: 0, seconds: 1);
+        Assert.Equal(100, _governor.RoomBeside(0));
+
+        _governor.Step(load: 0, players: 100);
+        Assert.Equal(0, _governor.RoomBeside(100));
+        Run(players: 100, seconds: 1);
+        Assert.Equal(100, _governor.RoomBeside(100));
+    }
+
+    [Fact]
+    public void A_few_costly_players_leave_room_for_only_a_few_more()
+    {
+        _governor.Step(load: 0.4, players: 20);
+
+        Assert.InRange(_governor.RoomBeside(20), 5, 15);
+    }
+
+    [Fact]
+    public void Only_a_server_that_is_still_filling_asks_its_queue_to_return_soon()
+    {
+        Run(players: 100, seconds: 2);
+        Assert.True(_governor.HasRoomSoon(position: 150, seats: 1900));
+        Assert.False(_governor.HasRoomSoon(position: 1000, seats: 1900));
+        Assert.False(_governor.HasRoomSoon(position: 1, seats: 2));
+
+        Run(players: 270, seconds: 2);
+        Assert.False(_governor.HasRoomSoon(position: 1, seats: 1730));
+    }
+
+    [Fact]
     public void Stalls_in_every_third_tick_change_nothing()
     {
         for (var tick = 0; tick < 10 * ProtocolLimits.TickRate; tick++)
