@@ -1,4 +1,5 @@
 using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer;
@@ -26,6 +27,7 @@ public static class GameServerHost
             return ServiceStart.Refused;
         }
 
+        WarmUp.Begin();
         return await ServerProcess.RunAsync(() => GameServerApp.Build(args, game: game));
     }
 }

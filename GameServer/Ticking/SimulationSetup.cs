@@ -52,10 +52,9 @@ internal static class SimulationSetup
         builder.Services.AddSingleton(services =>
         {
             var tick = services.GetRequiredService<ServerTick>();
-            var planet = services.GetRequiredService<Planet>();
             var simulation = services.GetRequiredService<Simulation.Simulation>();
             return new TickLoop(
-                tick.Run, tick.React, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickTimer>(),
+                tick.Run, tick.React, WarmUp.Finish, tick.RunLast, services.GetRequiredService<TickTimer>(),
                 services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
                 services.GetRequiredService<ILogger<TickLoop>>())

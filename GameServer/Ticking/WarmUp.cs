@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
+using PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.GameServer.Ticking;
@@ -9,16 +10,20 @@ namespace PlanetarySurvival.GameServer.Ticking;
 /// <summary>Compiles what the first players need before the server registers. Compiling it in play would cost ticks of hundreds of milliseconds.</summary>
 internal static class WarmUp
 {
-    private static int s_hasRun;
+    private static readonly Lazy<Task> Rehearsing = new(() => Task.Factory.StartNew(Rehearse, TaskCreationOptions.LongRunning));
 
-    /// <summary>Runs once in a process.</summary>
-    public static void Run(Planet planet)
+    private static int s_hasFinished;
+
+    /// <summary>Begins on a thread of its own, so that it runs while the host is built.</summary>
+    public static void Begin() => _ = Rehearsing.Value;
+
+    /// <summary>Waits for the end, once in a process.</summary>
+    public static void Finish()
     {
-        if (Interlocked.Exchange(ref s_hasRun, 1) != 0)
+        if (Interlocked.Exchange(ref s_hasFinished, 1) != 0)
             return;
 
-        Rehearsal.Run(planet);
-        ShakeHands();
+        Rehearsing.Value.GetAwaiter().GetResult();
 
         // What start-up has allocated lives for good. Two collections move it to the oldest generation, so that none in play has to copy it.
         GC.Collect();
@@ -53,5 +58,13 @@ internal static class WarmUp
             client.Read(answer.AsSpan(0, outcome.Length), now: 0);
             return outcome;
         }
+    }
+
+    // The settings have not been read yet, and every planet runs the same code.
+    private static void Rehearse()
+    {
+        var planet = new PlanetOptions();
+        Rehearsal.Run(new Planet(planet.Seed, planet.RadiusMetres));
+        ShakeHands();
     }
 }
