@@ -52,7 +52,7 @@ internal sealed class ProjectBuild(string project, string configuration)
         RedirectStandardOutput = true,
         RedirectStandardError = true,
 
-        // The build is too short for profiling to pay.
-        Environment = { ["DOTNET_TieredPGO"] = "0" },
+        // The build is too short for profiling to pay, and much of it is JIT compilation, which W^X slows down.
+        Environment = { ["DOTNET_TieredPGO"] = "0", ["DOTNET_EnableWriteXorExecute"] = "0" },
     };
 }

@@ -25,16 +25,16 @@ internal static class ReloadSetup
             server.Resource.Annotations.OfType<ExecutableAnnotation>().Last().Command = BuiltPrograms.Dotnet;
             server.WithArgs(start => start.Args.Insert(0, builds.AssemblyFor(server.Resource.Name)));
 
-            // A start is mostly JIT compilation. It optimises only hot code here, and a second core compiles what the last run needed.
-            server.WithEnvironment("DOTNET_TC_QuickJit", "1")
-                .WithEnvironment("DOTNET_MultiCoreJitProfile", Path.Combine(builds.Root, server.Resource.Name));
+            // A start is mostly JIT compilation, so only hot code is optimised.
+            server.WithEnvironment("DOTNET_TC_QuickJit", "1");
         }
 
         var sources = new SourceFiles(project, launch.DataFolder);
         var configuration = builder.AppHostAssembly?.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration ?? "Debug";
         var compiler = new ProjectBuild(project, configuration);
         var servers = mesh.GameServers.Select(server => server.Resource).ToList();
-        builder.Services.AddSingleton<ServerRestarts>();
+        builder.Services.AddSingleton<IServerRestarts, ServerRestarts>();
+        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Canary>(services, servers));
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<RollingUpdate>(services, servers, builds));
         builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<Reloader>(services, sources, compiler, builds));
         launch.Remarks.Add($"Reload      save a file in {string.Join(" or ", sources.Folders.Select(Path.GetFileName))}");

@@ -7,10 +7,13 @@ namespace PlanetarySurvival.Hosting.Reloading;
 
 /// <summary>Puts each saved change of the game into the running world, and says in the terminal how that went.</summary>
 internal sealed class Reloader(
-    SourceFiles sources, ProjectBuild project, BuildFolders builds, RollingUpdate update, IHostApplicationLifetime lifetime)
+    SourceFiles sources, ProjectBuild project, BuildFolders builds, Canary canary, RollingUpdate update, IHostApplicationLifetime lifetime)
     : BackgroundService
 {
     private const int ReasonsMax = 20;
+
+    /// <summary>After a build that was not used, the canary stays stopped for this long, because a correction often follows.</summary>
+    private static readonly TimeSpan CorrectionTime = TimeSpan.FromSeconds(10);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -19,7 +22,7 @@ internal sealed class Reloader(
         {
             try
             {
-                await ReloadAsync(await sources.WaitForChangesAsync(stop.Token), stop.Token);
+                await ReloadAsync(await WaitForChangesAsync(stop.Token), stop.Token);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
@@ -33,11 +36,27 @@ internal sealed class Reloader(
         }
     }
 
+    private async Task<string[]> WaitForChangesAsync(CancellationToken cancellation)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(CorrectionTime);
+        try
+        {
+            return await sources.WaitForChangesAsync(limit.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            await canary.ReleaseAsync(cancellation);
+            return await sources.WaitForChangesAsync(cancellation);
+        }
+    }
+
     private async Task ReloadAsync(string[] changed, CancellationToken cancellation)
     {
         var since = Stopwatch.StartNew();
         var others = changed.Length > 1 ? $" and {changed.Length - 1} more" : "";
         Console.WriteLine($"{Path.GetFileName(changed[0])}{others} changed. Building …");
+        canary.Prepare(cancellation);
         var errors = await project.RunAsync(changed, cancellation);
 
         // A world keeps the numbers and names of each build that it has run, so it is spared those of an unfinished edit.

@@ -7,7 +7,8 @@ namespace PlanetarySurvival.Hosting.Reloading;
 /// become ready. Otherwise the others hand their regions over to it together, so the world runs the new build before they have restarted.
 /// </summary>
 internal sealed class RollingUpdate(
-    List<ProjectResource> servers, BuildFolders builds, ServerRestarts restarts, Watcher watcher, ResourceLoggerService logs)
+    List<ProjectResource> servers, BuildFolders builds, Canary canaries, IServerRestarts restarts, Watcher watcher,
+    ResourceLoggerService logs)
 {
     private const string Refusal = "The game server cannot start: ";
     private const int LastLinesMax = 8;
@@ -16,19 +17,17 @@ internal sealed class RollingUpdate(
     private static readonly TimeSpan OutputTimeMax = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FurtherOutputTime = TimeSpan.FromMilliseconds(500);
 
-    private Task _restarting = Task.CompletedTask;
-
     /// <summary>Returns when only servers with the build's output have regions, or else with the reasons why the canary failed.</summary>
     public async Task<string[]> RunAsync(CancellationToken cancellation)
     {
-        // The canary's players need another server.
-        await Interlocked.Exchange(ref _restarting, Task.CompletedTask);
+        // Only now do all servers run the current copy. The canary is taken last, so that it is released if copying fails.
+        await canaries.UntilPreparedAsync();
         builds.RemoveOthers();
         var build = builds.CopyOutput();
-        var canary = await ChooseCanaryAsync(cancellation);
+        var canary = await canaries.TakeAsync(cancellation);
         if (canary is not null && await TryAsync(canary, build, cancellation) is [_, ..] reasons)
         {
-            _restarting = RestartAsync([canary], Task.CompletedTask, cancellation);
+            canaries.Restart([canary], Task.CompletedTask, cancellation);
             return reasons;
         }
 
@@ -36,18 +35,10 @@ internal sealed class RollingUpdate(
         builds.Adopt(build);
         var others = await restarts.ThoseInUseAsync(servers.Where(server => server != canary), cancellation);
         var exits = others.ConvertAll(restarts.StopAsync);
-        _restarting = RestartAsync(others, Task.WhenAll(exits), cancellation);
+        canaries.Restart(others, Task.WhenAll(exits), cancellation);
         await Task.WhenAll(others.Zip(exits, (server, exit) => ServerRestarts.UntilEmptyAsync(server, exit, cancellation)));
         builds.Announce();
         return [];
-    }
-
-    // A drained server never becomes ready, so one that is ready now goes first.
-    private async Task<ProjectResource?> ChooseCanaryAsync(CancellationToken cancellation)
-    {
-        var inUse = await restarts.ThoseInUseAsync(servers, cancellation);
-        var areReady = await Task.WhenAll(inUse.Select(server => ServerRestarts.IsReadyAsync(server, cancellation)));
-        return inUse.ElementAtOrDefault(Math.Max(0, Array.IndexOf(areReady, true)));
     }
 
     private async Task<string[]> TryAsync(ProjectResource canary, string build, CancellationToken cancellation)
@@ -99,11 +90,4 @@ internal sealed class RollingUpdate(
     }
 
     private static bool IsRefusal(string line) => line.StartsWith(Refusal, StringComparison.Ordinal);
-
-    private async Task RestartAsync(List<ProjectResource> stopping, Task exit, CancellationToken cancellation)
-    {
-        await exit;
-        foreach (var problem in (await Task.WhenAll(stopping.Select(server => restarts.StartAsync(server, cancellation)))).OfType<string>())
-            Console.Error.WriteLine(problem);
-    }
 }

@@ -3,16 +3,15 @@ using PlanetarySurvival.Hosting.Watching;
 
 namespace PlanetarySurvival.Hosting.Reloading;
 
-/// <summary>Stops and starts game servers, and waits for the outcome.</summary>
+/// <summary>Stops and starts game servers through Aspire.</summary>
 internal sealed class ServerRestarts(GracefulStop graceful, ResourceCommandService commands, ResourceNotificationService notifications)
+    : IServerRestarts
 {
     // A server on busy cores may take a minute to warm up.
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
     private static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(2) };
 
-    /// <summary>Leaves out the servers that a user has stopped. It waits for those that are about to start.</summary>
-    /// <exception cref="DistributedApplicationException">One does not start.</exception>
     public async Task<List<ProjectResource>> ThoseInUseAsync(IEnumerable<ProjectResource> servers, CancellationToken cancellation)
     {
         var inUse = new List<ProjectResource>();
@@ -34,10 +33,8 @@ internal sealed class ServerRestarts(GracefulStop graceful, ResourceCommandServi
         return inUse;
     }
 
-    /// <summary>Returns when the server has handed its regions over and ended.</summary>
     public Task StopAsync(ProjectResource server) => graceful.StopAsync(server);
 
-    /// <summary>Starts a server that has been stopped. Returns null once it is ready, or else what happened instead.</summary>
     public async Task<string?> StartAsync(ProjectResource server, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
@@ -73,8 +70,7 @@ internal sealed class ServerRestarts(GracefulStop graceful, ResourceCommandServi
         }
     }
 
-    /// <summary>Asks the server itself, because Aspire's health status can be half a minute old.</summary>
-    public static async Task<bool> IsReadyAsync(ProjectResource server, CancellationToken cancellation)
+    public async Task<bool> IsReadyAsync(ProjectResource server, CancellationToken cancellation)
     {
         using var answer = await AskAsync(server, "/ready", cancellation);
         return answer is { IsSuccessStatusCode: true };

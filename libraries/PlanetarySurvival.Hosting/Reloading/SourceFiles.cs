@@ -12,7 +12,7 @@ internal sealed partial class SourceFiles
 {
     private const long HashedBytesMax = 1 << 20;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(150);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     // Some file systems keep times in steps of two seconds, so a file can change again without a new time.
     private static readonly TimeSpan TimeResolution = TimeSpan.FromSeconds(3);
