@@ -4,28 +4,31 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Benchmarks.Start;
 
-/// <summary>The time from saving a rule in the template's game until the world runs it: by a reload, and by a restart.</summary>
+/// <summary>The time from saving a rule in the template's game until the world runs it, beside the packages of another build.</summary>
 internal sealed class ReloadFigures(string game)
 {
-    private const double RatioMax = 0.5;
-
     // A programmer tries a change before making the next one.
-    private static readonly TimeSpan Trying = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Trying = TimeSpan.FromSeconds(5);
 
     private ChildProcess _appHost = null!;
     private int _edits;
 
-    /// <summary>Exit code 0 if a reload takes at most half as long.</summary>
-    public static async Task<int> RunAsync(int rounds)
+    public static async Task<int> RunAsync(string checkout, int rounds)
+    {
+        var old = await MeasureAsync(Path.GetFullPath(checkout), rounds);
+        var current = await MeasureAsync(SourceRoot.Find(), rounds);
+        return Figure.Print([new("time until a saved rule is live, over the old build's", current / old, Max: 0.6)]);
+    }
+
+    private static async Task<double> MeasureAsync(string checkout, int rounds)
     {
         var folder = Directory.CreateTempSubdirectory("planetary-reload-");
-        using var feed = new PackageFeed(Path.Combine(folder.FullName, "packages"));
+        using var feed = new PackageFeed(Path.Combine(folder.FullName, "packages")) { Checkout = checkout };
         try
         {
+            Console.WriteLine(checkout);
             await feed.CreateGameAsync(Path.Combine(folder.FullName, "game"));
-            var ratio = await new ReloadFigures(Path.Combine(folder.FullName, "game")).MeasureAsync(rounds);
-            Console.WriteLine(FormattableString.Invariant($"A reload takes {ratio:0.00} of the time; at most {RatioMax} is required."));
-            return ratio <= RatioMax ? 0 : 1;
+            return await new ReloadFigures(Path.Combine(folder.FullName, "game")).MeasureAsync(rounds);
         }
         finally
         {
@@ -33,27 +36,21 @@ internal sealed class ReloadFigures(string game)
         }
     }
 
-    private static async Task<double> TimeAsync(string what, Func<Task> work)
-    {
-        var since = Stopwatch.StartNew();
-        await work();
-        Console.WriteLine(FormattableString.Invariant($"{since.Elapsed.TotalSeconds,6:0.0} s  {what}"));
-        return since.Elapsed.TotalSeconds;
-    }
-
+    // Returns the mean in seconds.
     private async Task<double> MeasureAsync(int rounds)
     {
-        var reloads = 0.0;
-        var restarts = 0.0;
+        var times = new List<double>();
         try
         {
             await StartAsync();
-            for (var round = 0; round < rounds; round++)
+            while (times.Count < rounds)
             {
                 await SettleAsync();
-                reloads += await TimeAsync("reload", ReloadAsync);
-                await SettleAsync();
-                restarts += await TimeAsync("stop, build and start", RestartAsync);
+                var since = Stopwatch.StartNew();
+                Edit();
+                await UntilPrintedAsync("The world runs the new build", times: _edits);
+                times.Add(since.Elapsed.TotalSeconds);
+                Console.WriteLine(FormattableString.Invariant($"{times[^1],6:0.0} s"));
             }
         }
         finally
@@ -61,21 +58,7 @@ internal sealed class ReloadFigures(string game)
             await _appHost.TerminateAsync(Wait.Limit);
         }
 
-        return reloads / restarts;
-    }
-
-    private Task ReloadAsync()
-    {
-        Edit();
-        return UntilPrintedAsync("The world runs the new build");
-    }
-
-    private async Task RestartAsync()
-    {
-        await _appHost.TerminateAsync(Wait.Limit);
-        await _appHost.DisposeAsync();
-        Edit();
-        await StartAsync();
+        return times.Average();
     }
 
     private Task StartAsync()
@@ -87,6 +70,9 @@ internal sealed class ReloadFigures(string game)
     private async Task SettleAsync()
     {
         await UntilPrintedAsync("Ctrl+C");
+
+        // The gateway may not have heard yet that the last reload has stopped servers.
+        await Task.Delay(TimeSpan.FromSeconds(2));
         var address = Regex.Match(_appHost.Output, @"Gateway +(http://\S+)").Groups[1].Value;
         using var gateway = new HttpClient { BaseAddress = new Uri(address) };
         await Wait.UntilAsync(
@@ -101,8 +87,9 @@ internal sealed class ReloadFigures(string game)
         File.WriteAllText(file, Regex.Replace(File.ReadAllText(file), @"WoolMax = \d+", $"WoolMax = {100 + ++_edits}"));
     }
 
-    private Task UntilPrintedAsync(string text) => Wait.UntilAsync(
-        () => _appHost.Output.Contains(text) || (_appHost.HasExited ? throw new InvalidOperationException(_appHost.Output) : false),
+    private Task UntilPrintedAsync(string text, int times = 1) => Wait.UntilAsync(
+        () => _appHost.Output.AsSpan().Count(text) >= times ||
+            (_appHost.HasExited ? throw new InvalidOperationException(_appHost.Output) : false),
         $"the AppHost prints '{text}'", TimeSpan.FromMinutes(10));
 
     private sealed record Mesh(MeshServer[] Servers);
