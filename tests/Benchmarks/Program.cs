@@ -4,6 +4,7 @@ using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Clients;
 using PlanetarySurvival.Benchmarks.Creatures;
 using PlanetarySurvival.Benchmarks.Crowds;
+using PlanetarySurvival.Benchmarks.Entrance;
 using PlanetarySurvival.Benchmarks.Links;
 using PlanetarySurvival.Benchmarks.Play;
 using PlanetarySurvival.Benchmarks.Start;
@@ -20,8 +21,8 @@ return args switch
 {
     ["start"] => await StartFigures.RunAsync(busyLoopsPerCore: 0),
     ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
-    ["reload"] => await ReloadFigures.RunAsync(rounds: 3),
-    ["reload", var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(number),
+    ["reload", var checkout] => await ReloadFigures.RunAsync(checkout, rounds: 3),
+    ["reload", var checkout, var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(checkout, number),
     ["capacity", .. var more] when Capacity(more) is { } run => await CapacityFigures.RunAsync(run),
     ["capacity", .. var more, "beside", var checkout] when Capacity(more) is { } run =>
         await CapacityFigures.CompareAsync(run, checkout, rounds: 3),
@@ -56,6 +57,7 @@ return args switch
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var rate, var seconds] =>
         Baseline.Serve(way, new Traffic(clients, input, snapshot, rate), seconds),
     ["aged"] => await AgedFigures.RunAsync(),
+    ["entrance", var checkout] => await EntranceFigures.RunAsync(checkout),
     _ => Help(),
 };
 
@@ -77,8 +79,9 @@ static int Help()
 {
     Console.Error.WriteLine("""
         start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
-        reload [rounds]    seconds from saving a rule in the template's game until the world runs it, beside stop, build and start;
-                           fails above half of that (3 rounds, six minutes)
+        reload <folder> [rounds]
+                           seconds from saving a rule in the template's game until the world runs it, beside the packages of the
+                           checkout in <folder>; fails above 0.6 of that (3 rounds, five minutes)
         capacity [players servers [seconds]] [survival]
                            CPU, memory, download, errors and lag of five or more relayed players with 50 in view, beside bare UDP sockets
                            and LiteNetLib; fails below 88 inputs or 44 snapshots per player and second, or at a failover
@@ -118,6 +121,8 @@ static int Help()
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
         timers             a server's tick with 100000 waiting timers, and when all of them are overdue (20 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
+        entrance <folder>  password logins, the relay's CPU time, and the time until 300 arriving players play, beside a mesh of the
+                           checkout in <folder>; fails if a required figure is missed (four minutes)
         """);
     return 1;
 }
