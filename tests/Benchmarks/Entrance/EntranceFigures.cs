@@ -18,8 +18,8 @@ internal static class EntranceFigures
         // The arrival comes last: a mesh that is still compiling fills the cores, and then rightly admits nobody.
         return Figure.Print(
         [
-            .. Logins.Compare(await TakeTurnsAsync(old, current, Logins.MeasureAsync)),
             .. Relayed.Compare(await TakeTurnsAsync(old, current, Relayed.MeasureAsync)),
+            .. Logins.Compare(await TakeTurnsAsync(old, current, Logins.MeasureAsync)),
             await Arrival.CompareAsync(old, current),
         ]);
     }

@@ -4,7 +4,7 @@ using PlanetarySurvival.Integration.Tests.Crashes;
 namespace PlanetarySurvival.Benchmarks.Entrance;
 
 /// <summary>Password logins of clients that keep the gateway busy, for a second and for a second of its whole process's CPU time.</summary>
-internal sealed record Logins(double PerSecond, double PerCoreSecond)
+internal sealed record Logins(double PerSecond, double PerCoreSecond, double HashMilliseconds)
 {
     private const int Clients = 8;
 
@@ -23,6 +23,7 @@ internal sealed record Logins(double PerSecond, double PerCoreSecond)
         await Task.WhenAll(accounts.Select(account => PostAsync("/v1/accounts", account)));
 
         var before = mesh.ProcessorTime("gateway");
+        var hashingBefore = Hashing();
         var since = Stopwatch.StartNew();
         var count = 0;
         await Task.WhenAll(accounts.Select(async account =>
@@ -30,7 +31,10 @@ internal sealed record Logins(double PerSecond, double PerCoreSecond)
             for (; since.Elapsed < Duration; Interlocked.Increment(ref count))
                 await PostAsync("/v1/sessions", account);
         }));
-        return new(count / since.Elapsed.TotalSeconds, count / (mesh.ProcessorTime("gateway") - before).TotalSeconds);
+        var used = mesh.ProcessorTime("gateway") - before;
+        return new(count / since.Elapsed.TotalSeconds, count / used.TotalSeconds, 1000 * (Hashing() - hashingBefore) / count);
+
+        double Hashing() => mesh.Threads("gateway").Where(thread => thread.Name == "passwords").Sum(thread => thread.Seconds);
 
         async Task PostAsync(string path, Account account)
         {
@@ -39,7 +43,8 @@ internal sealed record Logins(double PerSecond, double PerCoreSecond)
         }
     }
 
-    public override string ToString() => FormattableString.Invariant($"{PerSecond:0.0} logins a second, {PerCoreSecond:0.0} for each core");
+    public override string ToString() => FormattableString.Invariant(
+        $"{PerSecond:0.0} logins a second, {PerCoreSecond:0.0} for each core; {HashMilliseconds:0.0} ms for a hash");
 
     private sealed record Account(string Name, string Password);
 }

@@ -39,8 +39,8 @@ internal sealed partial record Relayed(double Microseconds, double DatagramsPerS
 
     private static async Task<(double Seconds, double Datagrams)> SampleAsync(RunningMesh mesh)
     {
-        using var telemetry = mesh.App.CreateHttpClient("gateway", "telemetry");
-        var counts = Passed().Matches(await telemetry.GetStringAsync("/metrics"));
+        using var gateway = mesh.App.CreateHttpClient("gateway", "http");
+        var counts = Passed().Matches(await gateway.GetStringAsync("/metrics"));
         var threads = mesh.Threads("gateway").Where(thread => thread.Name is "To servers" or "To players").ToList();
         var datagrams = counts.Sum(count => double.Parse(count.Groups[1].Value, CultureInfo.InvariantCulture));
         return (threads.Sum(thread => thread.Seconds), datagrams);
