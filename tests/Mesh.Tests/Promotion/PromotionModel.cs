@@ -1,4 +1,4 @@
-namespace PlanetarySurvival.Mesh_Tests.Models;
+namespace PlanetarySurvival.Mesh_Tests.Promotion;
 
 /// <summary>
 /// An exhaustive, untimed model of rule L10. Server A owns a region at epoch 1, B is its in-sync replica, D may replace B (T8), and C may

@@ -1,4 +1,4 @@
-namespace PlanetarySurvival.Mesh_Tests.Models;
+namespace PlanetarySurvival.Mesh_Tests.Promotion;
 
 public sealed class PromotionModelTests(ITestOutputHelper output)
 {
