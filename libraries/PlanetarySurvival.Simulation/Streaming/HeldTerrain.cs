@@ -5,6 +5,9 @@ namespace PlanetarySurvival.Simulation.Streaming;
 /// <summary>The terrain edits that a client has, and its budget for more.</summary>
 internal sealed class HeldTerrain
 {
+    /// <summary>No state of a chunk has this stamp.</summary>
+    private const ulong InDoubt = ulong.MaxValue;
+
     /// <summary>Whether the client has listed its edited chunks since it began to follow this server.</summary>
     public bool IsKnown { get; set; }
 
@@ -19,6 +22,25 @@ internal sealed class HeldTerrain
 
     /// <summary>Bytes of about the last second that kept its terrain up to date. They are taken from the budget of its snapshots.</summary>
     public float EditBytes { get; set; }
+
+    /// <summary>
+    /// Takes the client's list. Terrain from its player's earlier stay on this server may have arrived after the client made the list, so a
+    /// chunk that this server last knew in another state is sent again.
+    /// </summary>
+    public void Take(ReadOnlySpan<GroundStamp> listed)
+    {
+        IsKnown = true;
+        Checked = default;
+        foreach (var (chunk, stamp) in Chunks)
+        {
+            if (!listed.Contains(new GroundStamp(chunk, stamp)))
+                Chunks[chunk] = InDoubt;
+        }
+
+        // A client that lists other chunks each time must not make this grow without end.
+        foreach (var held in Chunks.Count <= ProtocolLimits.GroundChunksMax ? listed : [])
+            Chunks.TryAdd(held.Chunk, held.Stamp);
+    }
 }
 
 internal static class HeldTerrainPart

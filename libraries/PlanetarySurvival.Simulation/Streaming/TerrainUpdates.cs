@@ -55,11 +55,7 @@ internal sealed class TerrainUpdates(
         if (client.Player is null || !GroundHeld.TryRead(message, chunks, out var count))
             return;
 
-        client.Terrain.IsKnown = true;
-        client.Terrain.Checked = default;
-        client.Terrain.Chunks.Clear();
-        foreach (var held in chunks[..count])
-            client.Terrain.Chunks[held.Chunk] = held.Stamp;
+        client.Terrain.Take(chunks[..count]);
     }
 
     /// <summary>An edit was made in a region of this server.</summary>
@@ -128,7 +124,7 @@ internal sealed class TerrainUpdates(
             if (!HasRoom(client))
                 return;
 
-            if (client.Terrain.Chunks.Count == ProtocolLimits.GroundChunksMax && !client.Terrain.Chunks.ContainsKey(chunk) &&
+            if (client.Terrain.Chunks.Count >= ProtocolLimits.GroundChunksMax && !client.Terrain.Chunks.ContainsKey(chunk) &&
                 !TryForgetFarther(player, client, chunk))
                 return;
             SendAll(client, chunk);
