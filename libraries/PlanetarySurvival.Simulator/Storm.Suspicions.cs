@@ -36,13 +36,17 @@ internal sealed partial class Storm
         _time.After(300 * Millisecond, () => _mesh.Kill(replica, isReported: true, inTick: false, restartAfter: 50 * Millisecond));
     });
 
-    /// <summary>The owner has no replica that could be promoted when the leader stops hearing it.</summary>
+    /// <summary>When the leader stops hearing the owner, it has no replica to promote, and no journal that a recovery would wait for.</summary>
     public void SilenceOwnerWithoutReplica() => AtPlayedRegion((owner, _) =>
     {
-        foreach (var region in _mesh.Map.Regions.Values.Where(region => region.Owner.Server == owner.Name))
-            _mesh.Order(new MeshCommand.SetBackup(region.Id, region.Epoch, null));
-        Silence(owner, [], Lasting(3 * Second, 4 * Second));
-        Deafen(owner);
+        owner.FailJournal(4 * Second);
+        _time.After(500 * Millisecond, () =>
+        {
+            foreach (var region in _mesh.Map.Regions.Values.Where(region => region.Owner.Server == owner.Name))
+                _mesh.Order(new MeshCommand.SetBackup(region.Id, region.Epoch, null));
+            Silence(owner, [], Lasting(3 * Second, 4 * Second));
+            Deafen(owner);
+        });
     });
 
     /// <summary>The owner's frames reach its replica late, and its heartbeats reach no coordinator.</summary>
@@ -59,7 +63,7 @@ internal sealed partial class Storm
         CutFromCoordinators(owner, microseconds);
     }
 
-    // No peer's frame tells the owner of a later epoch in time, although its journal can still be read.
+    // No peer's frame tells the owner of a later epoch in time.
     private void Deafen(GameServerProcess owner)
     {
         foreach (var peer in _mesh.Servers.Values)

@@ -48,7 +48,7 @@ internal static class Swarm
         {
             Rule.ProofOfDeath => [s.StopLong, s.Relog, s.Relog],
             Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ReadBarrier or Rule.HeirIsAsked => [s.Relog],
-            Rule.WaitBeforeOpening => [s.SilenceOwnerWithoutReplica],
+            Rule.WaitBeforeOpening => [s.Relog],
             Rule.TwoWitnesses => [s.CutServers],
             Rule.FormerOwnerStaysListed => [s.KillPromoted],
             Rule.ReplacedOwnerWaits => [s.SilenceOwner],
@@ -69,6 +69,8 @@ internal static class Swarm
         };
         if (without is Rule.ReadBarrier)
             s.Part();
+        if (without is Rule.WaitBeforeOpening)
+            s.SilenceOwnerWithoutReplica();
         if (without is Rule.CountFromSending or Rule.DeadlineOfOutput)
             s.StopUntilReplaced(inTick: without is Rule.DeadlineOfOutput);
         if (without is Rule.HeirIsAsked)

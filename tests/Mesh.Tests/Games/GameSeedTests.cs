@@ -28,12 +28,12 @@ public sealed class GameSeedTests(ITestOutputHelper output)
 
     public static TheoryData<string> Scenes => [.. CookbookScenes.Names];
 
-    // Only three or four seeds in ten meet all goals of two scenes, so they need more of them.
+    // Only two to four seeds in ten meet all goals of three scenes, so they need more of them.
     [Theory]
     [MemberData(nameof(Scenes))]
     [Trait("Tier", "2")]
     public void No_trouble_breaks_a_rule_of_the_cookbook(string scene) =>
-        Run(CookbookScenes.Simulator(scene), seeds: scene is "stalls and signs" or "claims and grenades" ? 16 : 5);
+        Run(CookbookScenes.Simulator(scene), seeds: scene is "stalls and signs" or "claims and grenades" or "parties" ? 16 : 5);
 
     [Fact]
     [Trait("Tier", "2")]
