@@ -73,7 +73,7 @@ public class FarTierTests
         using var rig = new LinkRig(servers: 2, options: new SimulationOptions { PlayersPerServerMax = 100 });
         for (var i = 0; i < 120; i++)
             rig.AddExtra(GameRig.Beside((i % 2 * 2 - 1) * (10 + 0.3 * i), 10 + i % 7));
-        var player = rig.Join(GameRig.Beside(5, 10), LinkTrials.RoundTrip(60) with { Down = Bottleneck.Shallow(160), LossPercent = 1 });
+        var player = rig.Join(GameRig.Beside(5, 10), LinkTrials.RoundTrip(60) with { Down = Bottleneck.Shallow(140), LossPercent = 1 });
         var client = player.Client;
         rig.Run(6);
         player.Commute(metres: 6);

@@ -111,7 +111,11 @@ public class DiggersTests
                 requests.Add(frame);
             return frame[0] != ChunkListWanted.Kind && (to != former.Name || !frame.AsSpan().StartsWith(list.AsSpan(..^4)));
         };
-        mesh.Move(region.Region);
+
+        // The later epoch stops the owner before any map does (rule L10).
+        mesh.Run(2);
+        Assert.True(former.Simulation.Regions.Of(region.Region)!.Lease.HasEnded);
+        mesh.Mesh.Log.Impose(mesh.Mesh.Map.Regions[region.Region].TakeOverBy(new(next.Incarnation)));
         mesh.Run(90 * 3);
         mesh.Carries = (_, _, _) => true;
         requests.ForEach(request => next.Simulation.PeerMessage(former.Name, former.Incarnation, request));
