@@ -58,6 +58,8 @@ return args switch
         Baseline.Serve(way, new Traffic(clients, input, snapshot, rate), seconds),
     ["aged"] => await AgedFigures.RunAsync(),
     ["entrance", var checkout] => await EntranceFigures.RunAsync(checkout),
+    ["arrival", var checkout] => await Arrival.RunAsync(checkout, players: 300),
+    ["arrival", var checkout, var players] when IsNumber(players, out var number) => await Arrival.RunAsync(checkout, number),
     _ => Help(),
 };
 
@@ -121,8 +123,11 @@ static int Help()
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
         timers             a server's tick with 100000 waiting timers, and when all of them are overdue (20 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
-        entrance <folder>  password logins, the relay's CPU time, and the time until 300 arriving players play, beside a mesh of the
-                           checkout in <folder>; fails if a required figure is missed (four minutes)
+        entrance <folder>  password logins and the relay's CPU time, beside a mesh of the checkout in <folder>; fails if a required
+                           figure is missed (three minutes)
+        arrival <folder> [players]
+                           the time until a crowd plays that arrives at an idle mesh, beside that checkout; fails above half of its time,
+                           or if the machine cannot carry the crowd (300 players, five minutes)
         """);
     return 1;
 }

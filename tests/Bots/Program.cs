@@ -28,6 +28,7 @@ var allowHttp = new Option<bool>("--allow-http") { Description = "Accepts a publ
 var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
 var light = Number("--light", 0, 0, CrowdOptions.CountMax, "Number of additional light bots, which load the servers but neither see others nor predict.");
 var sprint = new Option<bool>("--sprint") { Description = "Light bots run tight laps around the pole, and cross a region boundary every second or two." };
+var together = new Option<bool>("--together") { Description = "All bots log in first, and then join the world at the same moment." };
 var gather = Number<float?>("--gather", null, 0, 2000, "Light bots walk about in a 100 m square, this far from the pole along x and z.");
 var game = new Option<string?>("--game") { Description = "The name of the world's game, such as Survival. Light bots then play it." };
 var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play after all bots have joined; 0 plays until Ctrl+C.");
@@ -93,8 +94,8 @@ game.Validators.Add(result =>
 
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
-    gateway, allowHttp, count, light, sprint, gather, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network,
-    loss, delay, jitter, reorder, duplicate, bandwidth, uplink, downlink, queue, pathChange, stall, blackout,
+    gateway, allowHttp, count, light, sprint, together, gather, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog,
+    network, loss, delay, jitter, reorder, duplicate, bandwidth, uplink, downlink, queue, pathChange, stall, blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
@@ -102,6 +103,7 @@ command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
     Count = arguments.GetValue(count),
     Light = arguments.GetValue(light),
     Sprint = arguments.GetValue(sprint),
+    Together = arguments.GetValue(together),
     GatherMetres = arguments.GetValue(gather),
     Game = arguments.GetValue(game),
     Duration = TimeSpan.FromSeconds(arguments.GetValue(duration)),

@@ -14,13 +14,10 @@ internal static class EntranceFigures
 
         await using var old = await Checkout.StartAsync(checkout, servers: 3);
         await using var current = await RunningMesh.StartAsync();
-
-        // The arrival comes last: a mesh that is still compiling fills the cores, and then rightly admits nobody.
         return Figure.Print(
         [
             .. Relayed.Compare(await TakeTurnsAsync(old, current, Relayed.MeasureAsync)),
             .. Logins.Compare(await TakeTurnsAsync(old, current, Logins.MeasureAsync)),
-            await Arrival.CompareAsync(old, current),
         ]);
     }
 

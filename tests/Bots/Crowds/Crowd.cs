@@ -45,6 +45,8 @@ public sealed class Crowd
     }
 
     private volatile bool _allEntered;
+    private TimeSpan? _allEnteredAt;
+    private TimeSpan? _untilAllPlay;
     private int _steps;
 
     private TimeSpan Elapsed => Stopwatch.GetElapsedTime(_crew.BegunAt);
@@ -103,7 +105,7 @@ public sealed class Crowd
         {
             Play();
             FinishRelogs();
-            var report = _count.Report(_bots, _pacer.Skipped, eachPlayer: true);
+            var report = _count.Report(_bots, _pacer.Skipped, eachPlayer: true) with { SecondsUntilAllPlay = _untilAllPlay?.TotalSeconds };
             SayGoodbye();
             end.SetResult(report);
         }
@@ -116,7 +118,6 @@ public sealed class Crowd
 
     private void Play()
     {
-        TimeSpan? allEnteredAt = null;
         TimeSpan? allInAt = null;
         var countAt = CountEvery;
         var playersMax = 0;
@@ -126,7 +127,11 @@ public sealed class Crowd
             while (_entrance.Ready.TryDequeue(out var bot))
                 _bots.Add(bot);
 
+            if (_allEntered)
+                _allEnteredAt ??= Elapsed;
             Step(mayLogOut: true);
+            if (_untilAllPlay is null && _bots.Count(bot => bot.InGame) == _options.Count && _light.AreInGame)
+                _untilAllPlay = Elapsed - _allEnteredAt;
             if (Elapsed < countAt)
                 continue;
 
@@ -138,9 +143,7 @@ public sealed class Crowd
             if (players > playersMax && players == _options.Count + _options.Light)
                 _screen.Say($"All {players} bots are playing.");
             playersMax = Math.Max(playersMax, players);
-            if (_allEntered)
-                allEnteredAt ??= Elapsed;
-            var waited = Elapsed - allEnteredAt;
+            var waited = Elapsed - _allEnteredAt;
             if ((report.Players == _options.Count || waited > AllInMax) && (_light.AreOnRoutes || waited > InOrbitMax))
                 allInAt ??= BeginMeasuring();
             _crew.Meet(_bots);

@@ -22,10 +22,24 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd 
     public ConcurrentQueue<Bot> Ready { get; } = new();
 
     /// <summary>Ends when all are in the queue. What waiting cannot mend is thrown as <see cref="GatewayException"/>.</summary>
-    public Task RunAsync(CancellationToken cancellation) => Parallel.ForAsync(
-        1, options.Count + options.Light + 1, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation }, EnterAsync);
+    public async Task RunAsync(CancellationToken cancellation)
+    {
+        var held = new ConcurrentQueue<(int Number, PlayerLogin Login)>();
+        var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation };
+        await Parallel.ForAsync(1, options.Count + options.Light + 1, parallel, async (number, token) =>
+        {
+            var login = await LogInAsync(number, token);
+            if (options.Together)
+                held.Enqueue((number, login));
+            else
+                Enter(number, login);
+        });
 
-    private async ValueTask EnterAsync(int number, CancellationToken cancellation)
+        foreach (var (number, login) in held)
+            Enter(number, login);
+    }
+
+    private async Task<PlayerLogin> LogInAsync(int number, CancellationToken cancellation)
     {
         var name = $"{options.Prefix}-{number}";
         var password = CrowdOptions.PasswordOf(name);
@@ -39,7 +53,11 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd 
                 return true;
             },
             cancellation);
+        return login;
+    }
 
+    private void Enter(int number, PlayerLogin login)
+    {
         // The transport changes half as often as the relay does, so that all four combinations occur.
         var seed = HashCode(options.Seed, number);
         var transport = IsAmong(number / 2 + 1, options.LiteNetLibPercent) ? GameTransport.LiteNetLib : GameTransport.Native;

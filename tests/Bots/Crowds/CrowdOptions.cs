@@ -24,6 +24,9 @@ public sealed class CrowdOptions
     /// <summary>Whether light bots run tight laps around the pole, for as many transfers as possible.</summary>
     public bool Sprint { get; init; }
 
+    /// <summary>Whether all bots log in first, and then join the world at the same moment.</summary>
+    public bool Together { get; init; }
+
     /// <summary>Where light bots gather in a square of 100 m: so far from the pole along both x and z. Null if they do not.</summary>
     public float? GatherMetres { get; init; }
 

@@ -24,6 +24,8 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
     /// <summary>Bots that have logged in, from any thread.</summary>
     public ConcurrentQueue<LightBot> Ready { get; } = new();
 
+    public bool AreInGame => _bots.Count == asked && _bots.TrueForAll(bot => bot.InGame);
+
     public bool AreOnRoutes => _bots.Count == asked && _bots.TrueForAll(bot => bot.IsOnRoute);
 
     public bool AreGone => _bots.TrueForAll(bot => bot.IsGone);

@@ -21,6 +21,9 @@ public sealed record CrowdReport
     /// <summary>When those seconds began.</summary>
     public DateTimeOffset MeasuredFrom { get; init; }
 
+    /// <summary>From the last login until all bots played; null if they never did.</summary>
+    public double? SecondsUntilAllPlay { get; init; }
+
     /// <summary>The light bots, which count in no other field but <see cref="Cost"/>; null without any.</summary>
     public LightReport? Light { get; init; }
 
