@@ -16,7 +16,11 @@ internal sealed partial record CapacityRun(int Players, int Servers, int Seconds
         var failovers = await FailoversAsync(mesh);
         using var crowd = mesh.Begin(SdkBots, "good", Seconds, Game is null ? options : [.. options, "--game", Game]);
         var (report, load) = await ServerLoad.MeasureAsync(mesh, Servers, crowd);
-        return new CapacityResult(this, report, load, await FailoversAsync(mesh) - failovers);
+        failovers = await FailoversAsync(mesh) - failovers;
+        mesh.KeepsFolder |= failovers > 0;
+        if (failovers > 0)
+            Console.WriteLine($"A server has failed over. The logs stay in {mesh.Folder}.");
+        return new CapacityResult(this, report, load, failovers);
     }
 
     // The servers that the leader has given up. Its counter of takeovers includes planned migrations, which a crowd causes.
