@@ -19,8 +19,9 @@ internal sealed partial class ReportStore(
     : BackgroundService
 {
     private const int QueuedMax = 256;
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(1);
 
+    private readonly AsyncSignal _wake = new();
     private readonly BoundedQueue<StoreReport> _queue = new(QueuedMax);
     private readonly ConcurrentQueue<(StoreReport Request, ReportOutcome Outcome)> _ended = [];
     private DateTimeOffset _deleteAt;
@@ -31,6 +32,8 @@ internal sealed partial class ReportStore(
     {
         if (!migrations.IsOpen || !_queue.TryEnqueue(request))
             _ended.Enqueue((request, ReportOutcome.Unavailable));
+        else
+            _wake.Set();
     }
 
     /// <summary>Called by the tick thread.</summary>
@@ -46,8 +49,9 @@ internal sealed partial class ReportStore(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await migrations.WaitAsync(stoppingToken);
-        using var timer = new PeriodicTimer(Interval);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        await using var timer = new Timer(_ => _wake.Set(), null, BetweenLooks, BetweenLooks);
+        await using var wakeAtEnd = stoppingToken.Register(_wake.Set);
+        for (; !stoppingToken.IsCancellationRequested; await _wake.WaitAsync())
         {
             StoreReport? request = null;
             try
