@@ -20,12 +20,13 @@ public static partial class BootClock
     private static long Read(int clock)
     {
         if (clock_gettime(clock, out var time) != 0)
-            throw new InvalidOperationException($"Clock {clock} cannot be read: error {Marshal.GetLastPInvokeError()}.");
+            throw new InvalidOperationException($"Clock {clock} cannot be read.");
 
         return time.Seconds * 1_000_000 + time.Nanoseconds / 1000;
     }
 
-    [LibraryImport("libc", SetLastError = true)]
+    // A tick reads it hundreds of times, and it never blocks.
+    [LibraryImport("libc"), SuppressGCTransition]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int clock_gettime(int clock, out TimeSpecification time);
 

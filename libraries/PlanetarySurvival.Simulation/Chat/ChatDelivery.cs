@@ -45,7 +45,7 @@ internal sealed class ChatDelivery(TickContext context, ChatHistory history, Cha
             _movedOn.Remove(client.Id);
         }
 
-        if (filters.IsReady(client))
+        if (chat is { Next: null } or { ReplayFromTick: not null } && filters.IsReady(client))
             Start(client, player);
 
         // Such a client ignores this server as soon as the next one welcomes it.

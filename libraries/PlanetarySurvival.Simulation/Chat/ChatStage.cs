@@ -28,6 +28,9 @@ internal sealed class ChatStage(TickContext context, PlayerRoster players, Clien
     private readonly ChatForwarding _forwarding = new(context);
     private readonly HeardLines _heard = new(context, players);
 
+    // Most connections only stand by. They are visited only while one of them may have something to finish.
+    private bool _visitsAll;
+
     public ChatFilters Filters { get; } = new(context, players);
 
     public Announcements Announcements => field ??= new(context, Delivery);
@@ -48,13 +51,15 @@ internal sealed class ChatStage(TickContext context, PlayerRoster players, Clien
 
         // A client's last words may arrive in the tick of its goodbye.
         sessions.Leaving += Step;
-        players.ClientMoved += (client, to) => client.Chat.MovedTo = to ?? "";
+        players.ClientMoved += OnMoved;
     }
 
     public void Step()
     {
-        foreach (var client in sessions.Clients)
-            Step(client);
+        if (_visitsAll)
+            StepAll();
+        else
+            StepPlaying();
         _heard.Step();
         Filters.Step(sessions.Connected());
     }
@@ -65,7 +70,23 @@ internal sealed class ChatStage(TickContext context, PlayerRoster players, Clien
             Reports.Answer(client, new ReportAnswer(request.Report.Request, outcome));
     }
 
-    /// <summary>Publishes what the client has said, and sends it what it can hear. Called for every connection in every tick.</summary>
+    private void StepAll()
+    {
+        _visitsAll = false;
+        foreach (var client in sessions.Clients)
+            Step(client);
+    }
+
+    private void StepPlaying()
+    {
+        foreach (var player in players.All)
+        {
+            if (player.Client is { } client)
+                Step(client);
+        }
+    }
+
+    /// <summary>Publishes what the client has said, and sends it what it can hear.</summary>
     private void Step(Client client)
     {
         var chat = client.Chat;
@@ -76,6 +97,13 @@ internal sealed class ChatStage(TickContext context, PlayerRoster players, Clien
         Delivery.Step(client);
         Announcements.Step(client);
         Reports.Step(client);
+        _visitsAll |= chat.Unsent?.Count > 0 || chat.Report is not null;
+    }
+
+    private void OnMoved(Client client, string? server)
+    {
+        client.Chat.MovedTo = server ?? "";
+        _visitsAll = true;
     }
 
     private static void OnWelcomed(Client client)
@@ -88,6 +116,7 @@ internal sealed class ChatStage(TickContext context, PlayerRoster players, Clien
     private void OnMessage(Client client, ReadOnlySpan<byte> message)
     {
         client.Player?.Attendance.ActiveTick = context.Tick;
+        _visitsAll = true;
         var chat = client.Chat;
         switch ((MessageKind)message[0])
         {

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Simulation.Entities;
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -6,7 +7,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// <summary>
 /// Wakes the game's entities that a player could see, and lets the others sleep. Sleeping ones run no systems, do not move and are sent to nobody.
 /// </summary>
-internal sealed class Wakefulness(TickContext context, OwnedRegions regions, Surroundings surroundings)
+internal sealed class Wakefulness(TickContext context, OwnedRegions regions, PlayerRoster roster, Surroundings surroundings)
 {
     /// <summary>A little beyond the range of snapshots.</summary>
     private const int WakeMetres = 160;
@@ -24,10 +25,10 @@ internal sealed class Wakefulness(TickContext context, OwnedRegions regions, Sur
     // After a login or a failover, entities are there in the player's first snapshot.
     public void Step(GameDefinition game)
     {
-        var players = surroundings.Players;
         var isDue = context.Tick % TicksPerCheck == 0;
-        var hasNewPlayer = players.Count > _players;
-        _players = players.Count;
+        var inGame = CountInGame();
+        var hasNewPlayer = inGame > _players;
+        _players = inGame;
         if (!isDue && !hasNewPlayer)
             return;
 
@@ -39,9 +40,17 @@ internal sealed class Wakefulness(TickContext context, OwnedRegions regions, Sur
 
             if (isDue)
                 PutToSleep(region);
-            if (Wake(region, players) && game.HasBodySystems)
+            if (Wake(region, surroundings.Players) && game.HasBodySystems)
                 ListBodies(region, game);
         }
+    }
+
+    private int CountInGame()
+    {
+        var count = 0;
+        foreach (var player in roster.All)
+            count += player.IsInGame ? 1 : 0;
+        return count;
     }
 
     // False if no player is near the region.

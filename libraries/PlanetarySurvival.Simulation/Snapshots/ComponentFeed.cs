@@ -25,6 +25,9 @@ internal sealed class ComponentFeed(uint sinceTick)
     private Bag _bag;
     private int _nextSlot;
 
+    // As of the last look at all slots.
+    private (ClientView? View, uint Slots, uint Components) _versions;
+
     /// <summary>Sends the player's own state if it has changed.</summary>
     public void SendOwn(TickContext context, Player player)
     {
@@ -58,9 +61,14 @@ internal sealed class ComponentFeed(uint sinceTick)
 
         SendOwn(context, player);
         SendCopies(context, player);
-        var writer = Begin(context, BytesPerMessage + ComponentUpdate.SizeMin + ComponentBlock.PlayerBytesMax);
         var view = client.Feed.View!;
-        for (var left = view.SlotsEnd; left > 0 && writer.Length < BytesPerMessage; left--)
+        var versions = (view, view.SlotsVersion, components.Version);
+        if (_versions == versions)
+            return;
+
+        var writer = Begin(context, BytesPerMessage + ComponentUpdate.SizeMin + ComponentBlock.PlayerBytesMax);
+        var left = view.SlotsEnd;
+        for (; left > 0 && writer.Length < BytesPerMessage; left--)
         {
             var row = view.RowOf(_nextSlot);
             var version = row < 0 ? 0 : components.VersionOf(scene, row);
@@ -70,6 +78,7 @@ internal sealed class ComponentFeed(uint sinceTick)
             _nextSlot = _nextSlot + 1 < view.SlotsEnd ? _nextSlot + 1 : 0;
         }
 
+        _versions = left == 0 ? versions : default;
         if (writer.Length > 1)
             Send(context, client, writer.Length);
     }

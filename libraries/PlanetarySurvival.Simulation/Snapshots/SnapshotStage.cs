@@ -8,13 +8,17 @@ namespace PlanetarySurvival.Simulation.Snapshots;
 /// <summary>Sends each client its snapshot: its own player exactly, and as much of the surroundings as its link allows.</summary>
 internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, PlayerRoster players, SceneCollector collector)
 {
-    private const uint TicksPerComponents = 3;
-
     /// <summary>A tick or two may fall just outside a second.</summary>
     private const int TicksPerSecondMin = ProtocolLimits.TickRate - 3;
 
     /// <summary>A stall of a wide link holds snapshots back for less of a second.</summary>
     private const int LimitedTicksMax = ProtocolLimits.TickRate / 3;
+
+    /// <summary>
+    /// Up to so many players, calm views get their snapshots in the same tick. They then share encodings, bundles and warm caches. More
+    /// players take turns, so that all ticks cost the same.
+    /// </summary>
+    private const int PlayersInOneTurnMax = 48;
 
     private readonly Scene _scene = collector.Scene;
     private readonly SnapshotBatch _batch = new(context, collector.Scene);
@@ -49,7 +53,10 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
 
                 var budget = TerrainUpdates.BudgetLeft(client, context.Options.SnapshotBytesPerSecondMax);
                 var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
-                if (client.Feed.View?.IsDue(context.Tick, client.Connection, share) != false && !players.IsHeld(player.Id))
+
+                // The common turn is on odd ticks, because motion is logged on even ones.
+                var turn = players.Count <= PlayersInOneTurnMax && share.Interval == 1 ? 1 : client.Connection;
+                if (client.Feed.View?.IsDue(context.Tick, turn, share) != false && !players.IsHeld(player.Id))
                     _batch.Add(player, share);
             }
         }
@@ -66,7 +73,7 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
 
         // A calm view has fewer snapshots, but as many turns for components.
         var ticks = client.Feed.View!.IsCalm ? Math.Max(share.Interval, Urgency.CalmTicks) : share.Interval;
-        if (context.Game is not null && (context.Tick + client.Connection) % (TicksPerComponents * share.Interval) < ticks)
+        if (context.Game is not null && (context.Tick + client.Connection) % (SceneComponents.TicksPerUpdate * share.Interval) < ticks)
             client.Feed.Components?.Step(context, player, _scene, collector.Components);
         if (share.IsLinkLimited && (client.Feed.View!.IsStretched || share.Interval > IntervalOf(client)))
             client.Feed.LimitedTicks += (uint)ticks;

@@ -38,6 +38,23 @@ public class CrowdViewTests
         Assert.InRange(result.Kilobits, 0, Math.Min(kilobits, 256));
     }
 
+    [Theory]
+    [InlineData(48, 0, 48)]
+    [InlineData(50, 25, 25)]
+    public void Few_players_who_stand_apart_get_their_snapshots_in_the_same_tick_and_more_take_turns(int players, int even, int odd)
+    {
+        var rig = new CrowdRig(servers: 2, new SimulationOptions());
+        for (var i = 0; i < players; i++)
+            rig.Join(200 + 20 * (i % 7), 200 + 20 * (i / 7));
+        rig.Run(2 * ProtocolLimits.TickRate);
+        var sent = new int[2];
+        rig.Walkers.ForEach(walker => walker.Sent = message => sent[rig.Tick % 2] += message[0] == (byte)MessageKind.Snapshot ? 1 : 0);
+
+        rig.Run(2);
+
+        Assert.Equal([even, odd], sent);
+    }
+
     [Fact]
     public void A_short_drop_of_the_bandwidth_takes_nobody_out_of_the_view()
     {

@@ -81,6 +81,9 @@ internal sealed class ClientView
     /// <summary>The slots from this one on have never been used.</summary>
     public int SlotsEnd { get; private set; }
 
+    /// <summary>Changes whenever an entity gets or loses a slot.</summary>
+    public uint SlotsVersion { get; private set; }
+
     /// <summary>The other players in range, at the last look.</summary>
     public int PlayersInRange { get; private set; }
 
@@ -90,9 +93,7 @@ internal sealed class ClientView
     /// <summary>Whether a snapshot in every <see cref="Urgency.CalmTicks"/> ticks is enough, as of the last look.</summary>
     public bool IsCalm { get; private set; }
 
-    /// <summary>
-    /// Whether this tick has a snapshot. The clients take turns, so that all ticks cost the same, but one that returns does not wait.
-    /// </summary>
+    /// <summary>Whether this tick has a snapshot. A client that returns does not wait for its turn.</summary>
     public bool IsDue(uint tick, int turn, in SnapshotShare share)
     {
         var interval = Math.Max(share.Interval, IsCalm ? Urgency.CalmTicks : 1);
@@ -237,6 +238,7 @@ internal sealed class ClientView
         _slots[slot] = new ViewSlot { Row = row, Serial = serial, SentTick = scene.Tick - ViewSlot.TicksMax, Bits = AppearBits };
         _slotOf[row] = (byte)(slot + 1);
         SlotsEnd = Math.Max(SlotsEnd, slot + 1);
+        SlotsVersion++;
         return true;
     }
 
@@ -306,6 +308,7 @@ internal sealed class ClientView
         seen.Ticks = 1;
         seen.Bits = (ushort)(PrefixBits + (_far is null ? 0 : FarEntry.BitsUsually));
         _slotOf[seen.Row] = 0;
+        SlotsVersion++;
         _schedule.Set(slot, 0);
     }
 

@@ -120,7 +120,8 @@ internal sealed class SceneCollector(
             if (players.Shows(ghost.Id))
                 continue;
 
-            if (Scene.ShowGhost(EntityTraits.Avatar(ghost.Id), ghost.Frame, ghost.Tick) is { } row && context.Game is { } game)
+            if (Scene.ShowGhost(EntityTraits.Avatar(ghost.Id), ghost.Frame, ghost.Tick) is { } row && context.Game is { } game &&
+                AreComponentsDue(row))
                 ShowComponents(game, row, ghosts.Components.Of(ghost.Id), isPassable: false);
         }
 
@@ -194,9 +195,12 @@ internal sealed class SceneCollector(
 
     private void Show(Player player)
     {
-        if (Scene.Show(EntityTraits.Avatar(player.Id), player.Frame(isGhost: false)) is { } row && context.Game is { } game)
+        if (Scene.Show(EntityTraits.Avatar(player.Id), player.Frame(isGhost: false)) is { } row && context.Game is { } game &&
+            AreComponentsDue(row))
             ShowComponents(game, row, player.Game.Components, isPassable: false);
     }
+
+    private bool AreComponentsDue(int row) => context.Tick % SceneComponents.TicksPerUpdate == 0 || Components.VersionOf(Scene, row) == 0;
 
     private void ShowCopies()
     {

@@ -5,8 +5,13 @@ namespace PlanetarySurvival.Simulation.Visibility;
 /// <summary>The visible components of the entities in a <see cref="Scene"/>, by row. Each change gets a version that no row has had before.</summary>
 internal sealed class SceneComponents
 {
+    /// <summary>Clients are sent components 30 times a second, so those of players are not compared more often.</summary>
+    public const uint TicksPerUpdate = 3;
+
     private readonly Row[] _rows = new Row[Scene.EntitiesMax];
-    private uint _version;
+
+    /// <summary>The newest version of any row.</summary>
+    public uint Version { get; private set; }
 
     public void Set(Scene scene, int row, ReadOnlySpan<byte> components, bool isPassable)
     {
@@ -17,7 +22,7 @@ internal sealed class SceneComponents
 
         var bytes = known.Bytes is { } reused && reused.Length >= components.Length ? reused : new byte[Math.Max(64, 2 * components.Length)];
         components.CopyTo(bytes);
-        known = new Row(serial, ++_version, isPassable, bytes, components.Length);
+        known = new Row(serial, ++Version, isPassable, bytes, components.Length);
     }
 
     /// <summary>0 for an entity that cannot have components.</summary>
