@@ -83,6 +83,9 @@ internal sealed class GameRig
 
     public List<RigPlayer> Players { get; } = [];
 
+    /// <summary>Called after each tick.</summary>
+    public Action? Stepped { get; set; }
+
     public List<SimulationEvent> Happenings { get; } = [];
 
     public List<Mail> Mail { get; } = [];
@@ -212,7 +215,10 @@ internal sealed class GameRig
     public void Run(int ticks)
     {
         for (var i = 0; i < ticks; i++)
+        {
             Step();
+            Stepped?.Invoke();
+        }
     }
 
     /// <exception cref="TimeoutException">The condition does not hold in time.</exception>

@@ -106,7 +106,7 @@ public sealed class StructureOrderTests
         var player = rig.Join(GameRig.Beside(30, 30));
         var most = 0L;
         var before = 0L;
-        player.Received = _ => (most, before) = (Math.Max(most, Damage() - before), Damage());
+        rig.Stepped = () => (most, before) = (Math.Max(most, Damage() - before), Damage());
 
         player.Perform(new Act());
         rig.RunUntil(() => Damage() == 32 * 7);
