@@ -55,6 +55,16 @@ public class FarTierTests
     }
 
     [Fact]
+    public void A_player_whose_first_entry_is_lost_does_not_wait_for_another_round()
+    {
+        var stage = new SeenStage(5, players: 140, bodies: 0) { HasFarTier = true, Budget = 4_000, Loss = 0.3, ComesAndGoes = false };
+
+        stage.Run(4 * ProtocolLimits.TickRate);
+
+        Assert.Empty(stage.Present(EntityKind.Avatar).Except(stage.Shown));
+    }
+
+    [Fact]
     public void A_crowd_that_has_left_leaves_nobody_behind()
     {
         var stage = new SeenStage(4, players: 150, bodies: 0) { HasFarTier = true, Budget = 8_000, DelayTicks = 3, ComesAndGoes = false };

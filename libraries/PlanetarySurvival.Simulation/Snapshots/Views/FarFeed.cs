@@ -27,6 +27,9 @@ internal sealed class FarFeed
 
     private readonly Known[] _known = new Known[Scene.EntitiesMax];
     private readonly Queue<(ushort Row, Phase Phase, uint Tick)> _unacknowledged = new(256);
+
+    // Rows whose first entry was lost. They do not wait for the next round.
+    private readonly Queue<ushort> _lost = new(64);
     private int _knownCount;
     private Viewer _viewer;
     private float _reachSquare;
@@ -81,8 +84,13 @@ internal sealed class FarFeed
         while (_unacknowledged.TryPeek(out var sent) && tick - sent.Tick is var age && IsDecided(age, received))
         {
             _unacknowledged.Dequeue();
-            if (age < SnapshotLimits.TicksKept && (received >> (int)age & 1) != 0 && _known[sent.Row].Phase == sent.Phase)
+            if (_known[sent.Row].Phase != sent.Phase)
+                continue;
+
+            if (age < SnapshotLimits.TicksKept && (received >> (int)age & 1) != 0)
                 Acknowledge(ref _known[sent.Row]);
+            else if (sent.Phase == Phase.Appearing)
+                _lost.Enqueue(sent.Row);
         }
 
         if (_next < 0 && tick - _roundTick >= RoundTicksMin)
@@ -91,7 +99,7 @@ internal sealed class FarFeed
             _roundTick = tick;
         }
 
-        return _next < 0 ? 0 : (int)Math.Max(_bits, 0);
+        return _next < 0 && _lost.Count == 0 ? 0 : (int)Math.Max(_bits, 0);
     }
 
     /// <summary>Adds a player to the snapshot that takes its slot away, so that the client goes on showing it.</summary>
@@ -112,10 +120,14 @@ internal sealed class FarFeed
         var scene = encoder.Scene;
         var began = writer.Bits;
         var end = Math.Min(began + (int)_bits, bitsMax);
-        while (_next >= 0 && writer.Bits < end)
+        while ((_next >= 0 || _lost.Count > 0) && writer.Bits < end)
         {
             var row = _next;
-            _next = row + 1 < scene.Entities.Length ? row + 1 : -1;
+            if (_lost.TryDequeue(out var lost))
+                row = lost;
+            else
+                _next = row + 1 < scene.Entities.Length ? row + 1 : -1;
+
             var isShown = IsShown(scene, row);
             if (isShown ? slotOf[row] == 0 : _known[row].Phase != Phase.Unknown)
                 Write(ref writer, encoder, row, isShown);
@@ -172,6 +184,7 @@ internal sealed class FarFeed
     {
         Array.Clear(_known);
         _unacknowledged.Clear();
+        _lost.Clear();
         _knownCount = _next = 0;
         _roundTick = 0;
     }
