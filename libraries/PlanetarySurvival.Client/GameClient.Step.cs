@@ -23,8 +23,8 @@ public sealed partial class GameClient
     // In one step; no server passes on more.
     private const int OffersMax = 64;
 
-    // Who is not shown any more by the acting server, though no snapshot said so, is looked for about once a second.
-    private const uint KeepEveryTicks = 64;
+    // What only a former server has shown is looked for this often. A server that took over has shown all it sees after two seconds.
+    private static readonly TimeSpan KeepEvery = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan KeepAfter = TimeSpan.FromSeconds(2);
 
     private static readonly ClientProblem InputsNotSafe =
@@ -187,6 +187,7 @@ public sealed partial class GameClient
         _chat.Follow();
         _playback.Restart();
         _followedAt = _clock.Now;
+        _keepAt = _followedAt + KeepAfter;
         _session.Primary!.HasSaidHello = false;
         TellTerrain();
         Observer?.OnFollowed(first, isRenumbered: _inputs.CountOffset != numbering);
@@ -198,9 +199,9 @@ public sealed partial class GameClient
     {
         var isBuilt = _surroundings.Hear(world, _playback.Arrived(tick, Ticks(_clock.Now)));
 
-        // A server that took over has shown all it sees by then.
-        if (tick % KeepEveryTicks == 0 && _clock.Now - _followedAt > KeepAfter)
+        if (_clock.Now >= _keepAt)
         {
+            _keepAt = _clock.Now + KeepEvery;
             isBuilt |= _surroundings.KeepOnly(world.Avatars, world.Bodies);
             ForgetComponentsOutOfView();
         }

@@ -53,9 +53,7 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
 
                 var budget = TerrainUpdates.BudgetLeft(client, context.Options.SnapshotBytesPerSecondMax);
                 var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
-
-                // The common turn is on odd ticks, because motion is logged on even ones.
-                var turn = players.Count <= PlayersInOneTurnMax && share.Interval == 1 ? 1 : client.Connection;
+                var turn = players.Count <= PlayersInOneTurnMax && share.Interval == 1 ? 0 : client.Connection;
                 if (client.Feed.View?.IsDue(context.Tick, turn, share) != false && !players.IsHeld(player.Id))
                     _batch.Add(player, share);
             }

@@ -25,6 +25,27 @@ public sealed class PlayingTests
     }
 
     [Fact]
+    public async Task A_player_whom_only_the_former_server_has_shown_is_forgotten_at_any_snapshot_rate()
+    {
+        using var stage = new Stage();
+        var first = await stage.PlayAsync();
+        var second = stage.Server("game-server-1");
+        second.Shown = new PlayerId(78);
+        second.SkipsEvenTicks = true;
+        first.Offer(second);
+        stage.RunUntil(() => second.Peer is not null && stage.Client.Others.Length == 1);
+
+        var moved = first.Acting!.Copy();
+        moved.PlayerEpoch++;
+        first.Acting = null;
+        second.TakeOver(moved);
+        stage.RunUntil(() => stage.Client.Others.Length == 2);
+        stage.Run(3 * ProtocolLimits.TickRate);
+
+        Assert.Equal(second.Shown, Assert.Single(stage.Client.Others.ToArray()).Id);
+    }
+
+    [Fact]
     public async Task Inputs_arrive_exactly_once_and_in_order_although_packets_are_lost()
     {
         using var stage = new Stage();

@@ -110,6 +110,12 @@ internal sealed class TestGameServer : IDisposable
     /// <summary>Every nth snapshot is lost; 0 loses none.</summary>
     public int LoseSnapshotsEvery { get; set; }
 
+    /// <summary>Whether snapshots leave only in odd ticks.</summary>
+    public bool SkipsEvenTicks { get; set; }
+
+    /// <summary>The other player whom its snapshots show.</summary>
+    public PlayerId Shown { get; set; } = new(77);
+
     /// <summary>Whether the server answers pings but sends nothing of its own.</summary>
     public bool Mute { get; set; }
 
@@ -301,7 +307,8 @@ internal sealed class TestGameServer : IDisposable
 
     private void SendSnapshot(TestPlayer player)
     {
-        if (Peer is null || Mute || (++_snapshots % Math.Max(LoseSnapshotsEvery, 1) == 0 && LoseSnapshotsEvery > 0))
+        if (Peer is null || Mute || (SkipsEvenTicks && _tick % 2 == 0) ||
+            (++_snapshots % Math.Max(LoseSnapshotsEvery, 1) == 0 && LoseSnapshotsEvery > 0))
             return;
 
         var own = new Snapshot(
@@ -311,7 +318,7 @@ internal sealed class TestGameServer : IDisposable
             TeleportCount = player.TeleportCount,
         };
         var writer = new SnapshotWriter(_buffer, own, default);
-        writer.Appear(0, EntityTraits.Avatar(new PlayerId(77)), new EntityFrame(new GridPlace(500, 1000, 1500), 0, true, QuantisedPose.Standing));
+        writer.Appear(0, EntityTraits.Avatar(Shown), new EntityFrame(new GridPlace(500, 1000, 1500), 0, true, QuantisedPose.Standing));
         var far = GridPlace.Of(WorldPosition.From(own.Region.Origin, own.Body.Position + new System.Numerics.Vector3(20, 0, 0)));
         var code = CoarseCode.Pack(new EntityFrame(far, 0, false, QuantisedPose.Standing));
         for (var number = (int)(_tick % 10); number < FarPlayers; number += 10)

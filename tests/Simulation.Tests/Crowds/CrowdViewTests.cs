@@ -39,7 +39,7 @@ public class CrowdViewTests
     }
 
     [Theory]
-    [InlineData(48, 0, 48)]
+    [InlineData(48, 48, 0)]
     [InlineData(50, 25, 25)]
     public void Few_players_who_stand_apart_get_their_snapshots_in_the_same_tick_and_more_take_turns(int players, int even, int odd)
     {

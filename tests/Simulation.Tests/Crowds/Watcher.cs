@@ -44,7 +44,7 @@ internal sealed class Watcher(CrowdRig rig, PlayerId id)
             _heard.Add(avatar.Id);
         _surroundings.Hear(world, time);
 
-        // As GameClient does.
+        // GameClient does this about as often.
         if (tick % 64 == 0 && tick - _followedTick > 2 * ProtocolLimits.TickRate)
             _surroundings.KeepOnly(world.Avatars, world.Bodies);
     }
