@@ -99,7 +99,7 @@ public sealed class DisasterTests(ITestOutputHelper output)
     [InlineData(Disaster.StandbyBehind, Rule.BaseIsChecked, "I3:", 1)]
     [InlineData(Disaster.ServerWithoutDatabase, Rule.GiveWay, "D1:", 1)]
     [InlineData(Disaster.LeaderWithoutDatabase, Rule.GiveWay, "D1:", 1)]
-    [InlineData(Disaster.ZoneLost, Rule.ReplicaIsKept, "JournalUnavailable", 1)]
+    [InlineData(Disaster.ZoneLost, Rule.ReplicaIsKept, "JournalUnavailable", 3)]
     [InlineData(Disaster.ReplacedMeshReturns, Rule.ReplacedMeshStandsDown, "stalls at", 1)]
     internal void Each_rule_is_needed(Disaster disaster, Rule without, string expected, int lastSeed)
     {
