@@ -158,9 +158,16 @@ public sealed partial class GameClient
     {
         // Only the acting server knows what the client has of it.
         if (connection != _session.Primary || Field is null)
+        {
+            connection.MissedChunks.Add(delta.Chunk);
             return;
+        }
 
-        if (_ground.Take(delta, Field))
+        // A change that builds on an ignored update gives a state that no server has. It must not be listed under the server's stamp.
+        if (!delta.IsChange)
+            connection.MissedChunks.Remove(delta.Chunk);
+        var stamp = connection.MissedChunks.Contains(delta.Chunk) ? GroundStamp.InDoubt : delta.Stamp;
+        if (_ground.Take(new GroundDelta(delta.Chunk, stamp, delta.IsChange, delta.Delta), Field))
             _ownView.Correct(_predicted.PredictAgain(Field));
         else
             Statistics.Malformed++;

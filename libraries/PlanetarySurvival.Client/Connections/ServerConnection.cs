@@ -1,6 +1,7 @@
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Client.Connections;
 
@@ -81,6 +82,9 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
 
     /// <summary>Whether the server has been told which game the client shows.</summary>
     public bool HasSaidHello { get; set; }
+
+    /// <summary>The chunks of which the client has ignored an update from this server, until it is sent all of them again.</summary>
+    public HashSet<ChunkId> MissedChunks { get; } = [];
 
     /// <summary>The snapshots that came.</summary>
     public SnapshotsSeen Seen { get; set; }

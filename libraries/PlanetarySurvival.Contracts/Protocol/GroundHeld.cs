@@ -59,4 +59,8 @@ public static class GroundHeld
 /// <summary>A chunk version. Two copies of a chunk's edits are identical exactly if their stamps are equal.</summary>
 /// <param name="Chunk">The chunk.</param>
 /// <param name="Stamp">The version; never 0 for a chunk with edits.</param>
-public readonly record struct GroundStamp(ChunkId Chunk, ulong Stamp);
+public readonly record struct GroundStamp(ChunkId Chunk, ulong Stamp)
+{
+    /// <summary>No state of a chunk has this stamp, so a server sends such a chunk again.</summary>
+    internal const ulong InDoubt = ulong.MaxValue;
+}

@@ -5,9 +5,6 @@ namespace PlanetarySurvival.Simulation.Streaming;
 /// <summary>The terrain edits that a client has, and its budget for more.</summary>
 internal sealed class HeldTerrain
 {
-    /// <summary>No state of a chunk has this stamp.</summary>
-    private const ulong InDoubt = ulong.MaxValue;
-
     /// <summary>Whether the client has listed its edited chunks since it began to follow this server.</summary>
     public bool IsKnown { get; set; }
 
@@ -34,7 +31,7 @@ internal sealed class HeldTerrain
         foreach (var (chunk, stamp) in Chunks)
         {
             if (!listed.Contains(new GroundStamp(chunk, stamp)))
-                Chunks[chunk] = InDoubt;
+                Chunks[chunk] = GroundStamp.InDoubt;
         }
 
         // A client that lists other chunks each time must not make this grow without end.

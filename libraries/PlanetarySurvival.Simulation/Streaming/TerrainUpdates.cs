@@ -143,7 +143,10 @@ internal sealed class TerrainUpdates(
         {
             var isChange = next > 0;
             var length = terrain.Field.EncodeDelta(chunk, _part, ref next);
-            var bytes = Send(client, new GroundDelta(chunk, stamp, isChange, _part.AsSpan(0, length)));
+
+            // The client may follow another server before it has all parts.
+            var stampSoFar = next < ChunkDelta.BlocksMax ? GroundStamp.InDoubt : stamp;
+            var bytes = Send(client, new GroundDelta(chunk, stampSoFar, isChange, _part.AsSpan(0, length)));
             client.Terrain.EditBytes += isUpdate ? bytes : 0;
         }
     }

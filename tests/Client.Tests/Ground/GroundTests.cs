@@ -1,4 +1,5 @@
 using PlanetarySurvival.Client.Tests.Stages;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Client.Tests.Ground;
@@ -52,6 +53,38 @@ public sealed class GroundTests
         second.TakeOver(player);
         stage.RunUntil(() => second.GroundTold.Count > 0, stepping: false);
         Assert.Contains(ChunkId.At(stage.Client.Position), Assert.Single(second.GroundTold).Select(held => held.Chunk));
+    }
+
+    [Fact]
+    public async Task A_change_on_top_of_an_ignored_update_is_not_listed_as_the_servers_state()
+    {
+        using var stage = new Stage();
+        var first = await stage.PlayAsync();
+        var second = stage.Server("game-server-1");
+        first.Offer(second);
+        stage.RunUntil(() => second.Peer is not null, stepping: false);
+        second.Dig(stage.Client.Position, 1.5f);
+        stage.Run(10, stepping: false);
+        Move(first, second);
+
+        Assert.True(GroundDelta.TryRead(second.Sent[MessageKind.GroundDelta], out var ignored));
+        var change = new byte[GroundDelta.SizeMax];
+        var length = new GroundDelta(ignored.Chunk, stamp: 99, isChange: true, ignored.Delta).Write(change);
+        second.SendRaw(change[..length], Delivery.Bulk);
+        stage.Run(10, stepping: false);
+        Move(second, first);
+
+        Assert.Equal(GroundStamp.InDoubt, Assert.Single(first.GroundTold[^1]).Stamp);
+
+        void Move(TestGameServer from, TestGameServer to)
+        {
+            var lists = to.GroundTold.Count;
+            var player = from.Acting!.Copy();
+            player.PlayerEpoch++;
+            from.Acting = null;
+            to.TakeOver(player);
+            stage.RunUntil(() => to.GroundTold.Count > lists, stepping: false);
+        }
     }
 
     [Fact]
