@@ -17,15 +17,16 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // For 2.0 GHz Xeon cores, on which the benchmark "capacity 100 3 survival" took 0.84 cores; faster cores need less. How that divides
-    // between servers and players is an estimate. On the same cores, the relay forwarded 113,000 datagrams a second.
-    private const double CoresPerServer = 0.12;
-    private const double CoresPerPlayer = 0.0048;
-    private const double RelayCoresPerPlayer = (90 + SnapshotsPerSecond) / 113_000.0;
+    // For 2.0 GHz Xeon cores; faster ones need less. There, release 1.3 took 0.84 cores in the benchmark "capacity 100 3 survival", and its
+    // relay forwarded 113,000 datagrams a second. Both are scaled by this release's ratios (docs/benchmarks.md). How the cores divide
+    // between servers and players is an estimate.
+    private const double CoresPerServer = 0.1;
+    private const double CoresPerPlayer = 0.0041;
+    private const double RelayCoresPerPlayer = (90 + SnapshotsPerSecond) / 155_000.0;
 
     // In that benchmark: the payload, and 28 bytes of IP and UDP for each snapshot.
-    private const double SnapshotsPerSecond = 52;
-    private const double KilobitsPerPlayer = 112 + 12;
+    private const double SnapshotsPerSecond = 51;
+    private const double KilobitsPerPlayer = 117 + 12;
 
     // About the busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
     private const double PeerKilobitsPerPlayer = 41;

@@ -6,7 +6,7 @@ namespace PlanetarySurvival.Benchmarks.Entrance;
 /// <summary>The time until a crowd plays whose members have logged in, and then ask for tickets at the same moment.</summary>
 internal static class Arrival
 {
-    /// <summary>A mesh that still compiles fills the cores, and then rightly admits nobody. So this many have played on it before.</summary>
+    /// <summary>So many play first, because a mesh that still compiles fills the cores and rightly admits nobody.</summary>
     private const int EarlierPlayers = 60;
 
     private const int Rounds = 3;
