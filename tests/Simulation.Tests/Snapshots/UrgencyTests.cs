@@ -52,15 +52,6 @@ public sealed class UrgencyTests
     }
 
     [Fact]
-    public void A_calm_view_on_odd_ticks_also_gets_every_64th()
-    {
-        var stage = new Stage(_ => new Vector3(10, 0, 0), othersMetres: 20);
-        stage.Run(126);
-
-        Assert.True(stage.View.IsDue(128, turn: 1, stage.Share));
-    }
-
-    [Fact]
     public void Half_as_many_snapshots_may_be_twice_as_large()
     {
         var share = new SnapshotShare(1, Bits: 450, IsLinkLimited: false);

@@ -18,9 +18,6 @@ internal sealed class ClientView
     /// <summary>Ticks between looks at who is near and how urgent it is.</summary>
     private const uint LookTicks = 8;
 
-    /// <summary>Protocol 5 lets a client wait for the snapshot of such a tick before it forgets what a former server has shown.</summary>
-    private const uint SweepTicks = 64;
-
     /// <summary>Ticks after which a spawn or despawn is sent again, unless the client has acknowledged it.</summary>
     private const int AppearTicks = 5;
 
@@ -100,7 +97,7 @@ internal sealed class ClientView
     public bool IsDue(uint tick, int turn, in SnapshotShare share)
     {
         var interval = Math.Max(share.Interval, IsCalm ? Urgency.CalmTicks : 1);
-        return (tick + turn) % interval == 0 || tick - _lastTick > interval || (share.Interval == 1 && tick % SweepTicks == 0);
+        return (tick + turn) % interval == 0 || tick - _lastTick > interval;
     }
 
     /// <summary>Gives the slots to the nearest entities that the budget carries, and sets each one's interval.</summary>
