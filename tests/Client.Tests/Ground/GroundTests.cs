@@ -64,14 +64,14 @@ public sealed class GroundTests
         first.Offer(second);
         stage.RunUntil(() => second.Peer is not null, stepping: false);
         second.Dig(stage.Client.Position, 1.5f);
-        stage.Run(10, stepping: false);
+        stage.RunUntil(() => second.Peer!.BulkBytesWaiting == 0, stepping: false);
         Move(first, second);
 
         Assert.True(GroundDelta.TryRead(second.Sent[MessageKind.GroundDelta], out var ignored));
         var change = new byte[GroundDelta.SizeMax];
         var length = new GroundDelta(ignored.Chunk, stamp: 99, isChange: true, ignored.Delta).Write(change);
         second.SendRaw(change[..length], Delivery.Bulk);
-        stage.Run(10, stepping: false);
+        stage.RunUntil(() => second.Peer!.BulkBytesWaiting == 0, stepping: false);
         Move(second, first);
 
         Assert.Equal(GroundStamp.InDoubt, Assert.Single(first.GroundTold[^1]).Stamp);

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Client.Tests.Stages;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Client.Tests.Sessions;
 
@@ -42,6 +43,15 @@ public sealed class PlayingTests
         stage.RunUntil(() => stage.Client.Others.Length == 2);
         stage.Run(3 * ProtocolLimits.TickRate);
 
+        // The clock stands still while the last snapshots arrive.
+        await Wait.UntilAsync(
+            () =>
+            {
+                stage.Client.Poll();
+                stage.Client.Frame();
+                return stage.Client.Others.Length == 1;
+            },
+            "the former server's player is forgotten");
         Assert.Equal(second.Shown, Assert.Single(stage.Client.Others.ToArray()).Id);
     }
 
