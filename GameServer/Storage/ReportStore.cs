@@ -19,7 +19,7 @@ internal sealed partial class ReportStore(
     : BackgroundService
 {
     private const int QueuedMax = 256;
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetentionInterval = TimeSpan.FromSeconds(1);
 
     private readonly AsyncSignal _wake = new();
     private readonly BoundedQueue<StoreReport> _queue = new(QueuedMax);
@@ -49,7 +49,7 @@ internal sealed partial class ReportStore(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await migrations.WaitAsync(stoppingToken);
-        await using var timer = new Timer(_ => _wake.Set(), null, BetweenLooks, BetweenLooks);
+        await using var timer = new Timer(_ => _wake.Set(), null, RetentionInterval, RetentionInterval);
         await using var wakeAtEnd = stoppingToken.Register(_wake.Set);
         for (; !stoppingToken.IsCancellationRequested; await _wake.WaitAsync())
         {

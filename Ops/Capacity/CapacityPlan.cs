@@ -17,9 +17,8 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // For 2.0 GHz Xeon cores; faster ones need less. There, release 1.3 took 0.84 cores in the benchmark "capacity 100 3 survival", and its
-    // relay forwarded 113,000 datagrams a second. Both are scaled by this release's ratios (docs/benchmarks.md). How the cores divide
-    // between servers and players is an estimate.
+    // Estimates for 2.0 GHz Xeon cores; faster ones need less. They are the baseline's 0.84 cores in "capacity 100 3 survival" and its
+    // 113,000 relayed datagrams a second on such cores, scaled by the ratios in docs/benchmarks.md.
     private const double CoresPerServer = 0.1;
     private const double CoresPerPlayer = 0.0041;
     private const double RelayCoresPerPlayer = (90 + SnapshotsPerSecond) / 155_000.0;

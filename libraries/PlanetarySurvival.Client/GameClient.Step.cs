@@ -23,9 +23,9 @@ public sealed partial class GameClient
     // In one step; no server passes on more.
     private const int OffersMax = 64;
 
-    // What only a former server has shown is looked for this often. A server that took over has shown all it sees after two seconds.
-    private static readonly TimeSpan KeepEvery = TimeSpan.FromSeconds(0.5);
-    private static readonly TimeSpan KeepAfter = TimeSpan.FromSeconds(2);
+    // A sweep removes the entities that only a former server has shown. The first one waits until the new server has shown all of its own.
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromSeconds(0.5);
+    private static readonly TimeSpan FirstSweepDelay = TimeSpan.FromSeconds(2);
 
     private static readonly ClientProblem InputsNotSafe =
         new(ProblemReason.InputsNotSafe, "Too many inputs are waiting for a server to confirm them as durable.");
@@ -194,7 +194,7 @@ public sealed partial class GameClient
         _chat.Follow();
         _playback.Restart();
         _followedAt = _clock.Now;
-        _keepAt = _followedAt + KeepAfter;
+        _sweepAt = _followedAt + FirstSweepDelay;
         _session.Primary!.HasSaidHello = false;
         TellTerrain();
         Observer?.OnFollowed(first, isRenumbered: _inputs.CountOffset != numbering);
@@ -206,9 +206,9 @@ public sealed partial class GameClient
     {
         var isBuilt = _surroundings.Hear(world, _playback.Arrived(tick, Ticks(_clock.Now)));
 
-        if (_clock.Now >= _keepAt)
+        if (_clock.Now >= _sweepAt)
         {
-            _keepAt = _clock.Now + KeepEvery;
+            _sweepAt = _clock.Now + SweepInterval;
             isBuilt |= _surroundings.KeepOnly(world.Avatars, world.Bodies);
             ForgetComponentsOutOfView();
         }

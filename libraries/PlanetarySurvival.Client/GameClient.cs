@@ -61,7 +61,7 @@ public sealed partial class GameClient : IDisposable
     private ClientState _stateTold;
     private ClientProblem _warningTold = ClientProblem.None;
     private TimeSpan _followedAt;
-    private TimeSpan _keepAt;
+    private TimeSpan _sweepAt;
     private ushort _yaw;
     private double _framedAt;
     private float _framePart = 1;

@@ -36,7 +36,9 @@ internal sealed partial class Storm
         _time.After(300 * Millisecond, () => _mesh.Kill(replica, isReported: true, inTick: false, restartAfter: 50 * Millisecond));
     });
 
-    /// <summary>When the leader stops hearing the owner, it has no replica to promote, and no journal that a recovery would wait for.</summary>
+    /// <summary>
+    /// When the leader stops hearing the owner, it has no replica to promote, and no journal that a recovery would wait for.
+    /// </summary>
     public void SilenceOwnerWithoutReplica() => AtPlayedRegion((owner, _) =>
     {
         owner.FailJournal(4 * Second);

@@ -83,7 +83,7 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     /// <summary>Whether the server has been told which game the client shows.</summary>
     public bool HasSaidHello { get; set; }
 
-    /// <summary>The chunks of which the client has ignored an update from this server, until it is sent all of them again.</summary>
+    /// <summary>The chunks with an update from this server that the client has ignored. A whole copy takes a chunk off.</summary>
     public HashSet<ChunkId> MissedChunks { get; } = [];
 
     /// <summary>The snapshots that came.</summary>

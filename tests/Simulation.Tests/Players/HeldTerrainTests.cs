@@ -6,7 +6,9 @@ namespace PlanetarySurvival.Simulation.Tests.Players;
 
 public sealed class HeldTerrainTests
 {
-    /// <summary>The player has come back, and the server's states 1 and 2 may still be on their way to a client that lists 3 and none.</summary>
+    /// <summary>
+    /// The player has come back, and the server's states 1 and 2 may still be on their way to a client that lists 3 and none.
+    /// </summary>
     [Fact]
     public void A_list_counts_only_where_no_earlier_message_can_overwrite_it()
     {
