@@ -37,6 +37,7 @@ internal static partial class OpsCommand
             .. ModerationCommands.Create(output, errors, TimeProvider.System),
             TeleportCommand.Create(output, errors),
             GiveCommand.Create(output, errors),
+            PostCommand.Create(output, errors),
             HistoryCommand.Create(output, errors),
             ReportsCommand.Create(output, errors),
             ShowCommands.Create(output, errors),
@@ -58,7 +59,8 @@ internal static partial class OpsCommand
         var parsing = new ParserConfiguration();
         if (args is not ["key", ..] &&
             (args is ["show" or "reports", ..] ||
-                args.Any(word => word is "say" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "give" or "history" or "remove")))
+                args.Any(word => word is
+                    "say" or "post" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "give" or "history" or "remove")))
             parsing.ResponseFileTokenReplacer = null;
 
         var parsed = ops.Parse(args, parsing);

@@ -18,7 +18,7 @@ internal partial class ServerNode
         return new TickInput(now, date) { Downtime = downtime, Lag = lag, Builds = Builds };
     }
 
-    /// <summary>For the tick thread. Until a leader has told it, this server gets no lease.</summary>
+    /// <summary>Thread-safe. Until a leader has told it, this server gets no lease.</summary>
     public (DateTimeOffset Now, TimeSpan Downtime, TimeSpan Lag) WorldTime(long now)
     {
         var own = clock.GetUtcNow();

@@ -6,6 +6,7 @@ internal static class OperatorsSetup
     public static WebApplicationBuilder AddOperators(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<KickInbox>();
+        builder.Services.AddSingleton<PostOffice>();
         builder.Services.AddSingleton<AnnouncementInbox>();
         builder.Services.AddHostedService(services => services.GetRequiredService<AnnouncementInbox>());
         return builder;

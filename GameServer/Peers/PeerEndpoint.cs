@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Microsoft.Extensions.Options;
+using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Connections;
@@ -20,7 +21,7 @@ namespace PlanetarySurvival.GameServer.Peers;
 internal sealed class PeerEndpoint(
     PeerLinks links, Simulation.Simulation simulation, PlayerStore store, RegionRecovery recovery, Planet planet, MeshLink mesh,
     KickInbox kicks, TickMeter ticks, LoadGovernor governor, LoginQueue logins, HealthMetrics health, IOptions<SimulationOptions> options,
-    IHostApplicationLifetime lifetime) : Wire.GameServer.GameServerBase
+    PostOffice posts, ServerNode node, IHostApplicationLifetime lifetime) : Wire.GameServer.GameServerBase
 {
     /// <inheritdoc/>
     public override Task Link(
@@ -65,6 +66,20 @@ internal sealed class PeerEndpoint(
         return kicks.TryAdd(player)
             ? Task.FromResult(new Wire.KickReply { Found = simulation.Status.Present.ContainsKey(player) })
             : throw new RpcException(new Status(StatusCode.ResourceExhausted, "The kick queue is full. Retry later."));
+    }
+
+    /// <inheritdoc/>
+    public override async Task<Wire.PostReply> Post(Wire.PostRequest request, ServerCallContext context)
+    {
+        var (now, downtime, _) = node.WorldTime(MonotonicClock.NowMicroseconds);
+        try
+        {
+            return await posts.PostAsync(request, (now - downtime).ToUnixTimeMilliseconds(), context.CancellationToken);
+        }
+        catch (Exception failure) when (failure is NpgsqlException or TimeoutException)
+        {
+            throw new RpcException(new Status(StatusCode.Unavailable, failure.Message));
+        }
     }
 
     /// <inheritdoc/>

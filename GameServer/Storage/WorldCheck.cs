@@ -80,14 +80,11 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
             return [$"The world runs the game {game}, but this server was built with {Game.Definition?.Name ?? "none"}."];
 
         var conflicts = new List<string>();
+        if (world is { Settings: null, Game: null } && !planet.IsStandard)
+            conflicts.Add($"The game declares a planet, but the world has been played on the standard one. {StoredPlanet.NewWorld}");
         if (world.Settings is { } stored)
         {
-            if (stored.Seed != planet.Seed)
-                conflicts.Add($"Planet:Seed is {planet.Seed}, but the world was created with {stored.Seed}.");
-            if (stored.RadiusMetres != planet.RadiusMetres)
-                conflicts.Add($"Planet:RadiusMetres is {planet.RadiusMetres}, but the world was created with {stored.RadiusMetres}.");
-            if (stored.Generator != Planet.GeneratorVersion)
-                conflicts.Add($"The terrain generator version is {Planet.GeneratorVersion}, but the world was created with {stored.Generator}.");
+            conflicts.AddRange(stored.Planet.Conflicts(planet));
             if (stored.Format > WorldSettingsSql.FormatVersion)
             {
                 conflicts.Add(
@@ -106,9 +103,11 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         if (Conflicts(world) is [_, ..] conflicts)
             return (conflicts, false);
 
-        object[] settings = [(decimal)planet.Seed, planet.RadiusMetres, Planet.GeneratorVersion, WorldSettingsSql.FormatVersion];
+        object[] settings = [(decimal)planet.Seed, planet.RadiusMetres, StoredPlanet.GeneratorOf(planet), WorldSettingsSql.FormatVersion];
         if (world.Settings?.Format != WorldSettingsSql.FormatVersion)
             await RunAsync(connection, WorldSettingsSql.Save, settings, cancellation);
+        if (world.Settings is null && !planet.IsStandard)
+            await StoredPlanet.RecordAsync(connection, planet, cancellation);
         if (world is { Settings: null, Game: { } game })
             await RunAsync(connection, WorldSettingsSql.Activate, [game], cancellation);
         await RunAsync(connection, WorldSettingsSql.AdoptCanonicalNames, [], cancellation);
@@ -147,12 +146,15 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         await using (var row = await command.ExecuteReaderAsync(cancellation))
         {
             if (await row.ReadAsync(cancellation))
-                settings = new StoredSettings(row.GetDecimal(0), row.GetInt32(1), row.GetInt32(2), row.GetInt32(3));
+            {
+                var stored = new StoredPlanet(row.GetDecimal(0), row.GetInt32(1), row.GetInt32(2), row.GetFieldValue<long?>(4));
+                settings = new StoredSettings(stored, row.GetInt32(3));
+            }
         }
 
-        // A world of release 0.9 has no settings either.
+        // A world of release 0.9 has no settings either. A game's planet needs its materials, so that game runs from the start.
         var name = await RunAsync(connection, WorldSettingsSql.Game, [], cancellation) as string;
-        if (settings is null && ActivatesNewWorld && Game.Definition is { } first &&
+        if (settings is null && (ActivatesNewWorld || !planet.IsStandard) && Game.Definition is { } first &&
             await RunAsync(connection, WorldSettingsSql.HasPlayed, [], cancellation) is false)
             name = first.Name;
 
@@ -162,7 +164,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         return new StoredWorld(settings, name, change, builds);
     }
 
-    private sealed record StoredSettings(decimal Seed, int RadiusMetres, int Generator, int Format);
+    private sealed record StoredSettings(StoredPlanet Planet, int Format);
 
     private sealed record StoredWorld(StoredSettings? Settings, string? Game, ContentChange Content, BuildHistory? Builds);
 }

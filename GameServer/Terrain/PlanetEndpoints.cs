@@ -11,8 +11,8 @@ internal static class PlanetEndpoints
     public static void MapPlanet(this WebApplication app)
     {
         var planet = app.MapGroup("/v1/planet").WithTags("Planet");
-        planet.MapGet("", (Planet planet) => new PlanetReport(planet.Seed, planet.RadiusMetres, planet.WaterMetres))
-            .WithSummary("Get the planet's seed, radius and sea level");
+        planet.MapGet("", Describe)
+            .WithSummary("Get the planet's seed, radius, sea level and materials");
         planet.MapGet("/tiles/{face:int}/{level:int}/{x:int}/{y:int}", DrawAsync)
             .WithSummary("Get a tile of the planet's surface")
             .WithDescription("The tiles of level 0 are the faces 0 to 5 of a cube map. Each tile splits into four at the next level, down to level " +
@@ -20,6 +20,10 @@ internal static class PlanetEndpoints
                 "planet's centre, as little-endian floats, followed by one material byte per vertex.")
             .Produces<byte[]>(contentType: "application/octet-stream").ProducesProblem(StatusCodes.Status404NotFound);
     }
+
+    private static PlanetReport Describe(Planet planet, Simulation.Simulation simulation) => new(
+        planet.Seed, planet.RadiusMetres, planet.WaterMetres, $"{planet.Voxels.Tape.Key:x16}",
+        simulation.Context.Content.Items.Where(item => item.Id.IsMaterial).ToDictionary(item => item.Id.Number, item => $"#{item.Colour:x6}"));
 
     private static async Task<IResult> DrawAsync(int face, int level, int x, int y, Planet planet, HttpContext context)
     {
@@ -50,7 +54,9 @@ internal static class PlanetEndpoints
 }
 
 /// <summary>The parameters of the planet.</summary>
-/// <param name="Seed">The seed of the terrain generator. Seed and radius determine all unedited terrain.</param>
+/// <param name="Seed">The seed of the terrain generator.</param>
 /// <param name="RadiusMetres">Distance from the centre to the mean surface.</param>
-/// <param name="WaterMetres">Distance from the centre to sea level.</param>
-internal sealed record PlanetReport(ulong Seed, int RadiusMetres, double WaterMetres);
+/// <param name="WaterMetres">Distance from the centre to sea level; 0 without a sea.</param>
+/// <param name="Key">Equal for worlds with the same unedited terrain.</param>
+/// <param name="Colours">Of each material, by its number.</param>
+internal sealed record PlanetReport(ulong Seed, int RadiusMetres, double WaterMetres, string Key, Dictionary<ushort, string> Colours);

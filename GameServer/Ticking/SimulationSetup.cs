@@ -22,7 +22,15 @@ internal static class SimulationSetup
         builder.Services.AddSingleton(services =>
         {
             var planet = services.GetRequiredService<IOptions<PlanetOptions>>().Value;
-            return new Planet(planet.Seed, planet.RadiusMetres);
+            try
+            {
+                return services.GetRequiredService<HostedGame>().Definition?.CreatePlanet(planet.Seed, planet.RadiusMetres)
+                    ?? new Planet(planet.Seed, planet.RadiusMetres);
+            }
+            catch (InvalidOperationException mistake)
+            {
+                throw new OptionsValidationException(PlanetOptions.Section, typeof(PlanetOptions), [mistake.Message]);
+            }
         });
         builder.Services.AddSingleton(services =>
         {

@@ -13,17 +13,23 @@ internal static class FriendsSetup
 {
     public static void MapFriends(this WebApplication app)
     {
-        app.MapList("/v1/friends", PlayerListSql.Friends, "friend", "who may use the player's structures", names => new FriendsReply(names));
-        app.MapList("/v1/blocks", PlayerListSql.Blocks, "blocked player", "whose chat the player does not receive", names => new BlocksReply(names));
+        var database = app.Services.GetRequiredService<NpgsqlDataSource>();
+        var blocks = new PlayerListStore(database, PlayerListSql.Blocks);
+        app.MapList(
+            "/v1/friends", new PlayerListStore(database, PlayerListSql.Friends), "friend", "who may use the player's structures",
+            new FriendList(database, app.Services.GetRequiredService<SharedCache>()).ReadAsync);
+        app.MapList(
+            "/v1/blocks", blocks, "blocked player", "whose chat the player does not receive",
+            async (player, cancellation) => new BlocksReply(await blocks.NamesAsync(player, cancellation)));
     }
 
     private static void MapList<TReply>(
-        this WebApplication app, string path, PlayerListSql sql, string member, string meaning, Func<List<string>, TReply> reply)
+        this WebApplication app, string path, PlayerListStore store, string member, string meaning,
+        Func<PlayerId, CancellationToken, Task<TReply>> read)
     {
-        var store = new PlayerListStore(app.Services.GetRequiredService<NpgsqlDataSource>(), sql);
         var list = app.MapGroup(path).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress);
         list.MapGet("", (ClaimsPrincipal user, CancellationToken cancellation) => ForAsync(user, async player =>
-            Results.Json(reply(await store.NamesAsync(player, cancellation)))))
+            Results.Json(await read(player, cancellation))))
             .WithSummary($"List the player's {member}s, {meaning}").Produces<TReply>();
         list.MapPut("{name}", (string name, ClaimsPrincipal user, CancellationToken cancellation) => ForAsync(user, async player =>
             await store.AddAsync(player, Credentials.KeyOf(name), cancellation) switch
@@ -46,9 +52,6 @@ internal static class FriendsSetup
     private static async Task<IResult> ForAsync(ClaimsPrincipal user, Func<PlayerId, Task<IResult>> answer) =>
         PlayerTokens.TryRead(user, out var player, out _) ? await answer(player) : Problems.Unauthorized("The token does not identify a player.");
 }
-
-/// <summary>The names of a player's friends.</summary>
-internal sealed record FriendsReply(IReadOnlyList<string> Friends);
 
 /// <summary>The names of the players that a player has blocked.</summary>
 internal sealed record BlocksReply(IReadOnlyList<string> Blocks);

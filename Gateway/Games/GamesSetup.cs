@@ -31,6 +31,7 @@ internal static class GamesSetup
             .RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress).WithSummary("Get the name of the world's game")
             .WithDescription("With content=true, also the numbers and names that the world has recorded of it, except for messages.");
         app.MapMail();
+        app.MapPosts();
     }
 
     private static async Task<IResult> ActivateAsync(

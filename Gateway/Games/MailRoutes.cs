@@ -90,10 +90,10 @@ internal static class MailRoutes
 
     private static bool IsName(string text) => text.Trim() is [_, ..] name && !name.Any(char.IsControl);
 
-    private static bool IsKey(string key) =>
+    public static bool IsKey(string key) =>
         key.Length <= KeyLengthMax && key.All(one => char.IsAsciiLetterOrDigit(one) || one is '-' or '_' or '.' or ':');
 
-    private static IResult BadKey() =>
+    public static IResult BadKey() =>
         Problems.Bad($"The key must have 1 to {KeyLengthMax} letters a-z, digits, hyphens, underscores, dots or colons.");
 }
 

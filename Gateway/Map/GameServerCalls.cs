@@ -43,6 +43,25 @@ internal sealed class GameServerCalls : IDisposable
         return replies.Any(reply => reply is { Found: true });
     }
 
+    /// <summary>Has any server store a message for the game. Null if none answers; it may have been stored nevertheless.</summary>
+    public async Task<PostReply?> PostAsync(PostRequest request, CancellationToken cancellation)
+    {
+        // During a rolling update, one build may know a message that the other does not.
+        PostReply? refusal = null;
+        var allAnswered = true;
+        foreach (var server in _board.Current.ServersInService.Shuffle().Take(3))
+        {
+            var reply = await AskAsync(server, (client, options) => client.PostAsync(request, options), cancellation);
+            if (reply is { Outcome: not PostOutcome.Invalid })
+                return reply;
+
+            refusal ??= reply;
+            allAnswered &= reply is not null;
+        }
+
+        return allAnswered ? refusal : null;
+    }
+
     /// <summary>How the server is and where its players are; null if it does not answer.</summary>
     public Task<LookReply?> LookAsync(MeshServer server, CancellationToken cancellation) =>
         AskAsync(server, peer => peer.Deadline.SendAsync(timeout => peer.Looks.SendAsync(new LookRequest(), timeout, cancellation)), cancellation);

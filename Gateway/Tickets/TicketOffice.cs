@@ -66,4 +66,8 @@ internal sealed record TicketReply(
     /// <summary>The UDP relay to connect through; null if the client connects to the server directly.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RelayReply? Relay { get; init; }
+
+    /// <summary>Null for the standard planet.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PlanetReply? Planet { get; init; }
 }

@@ -25,9 +25,14 @@ internal static class TicketsSetup
         builder.Services.AddSingleton<TicketQueue>();
         builder.Services.AddSingleton<QueuePasses>();
         builder.Services.AddSingleton<TicketOffice>();
+        builder.Services.AddSingleton<WorldPlanet>();
     }
 
-    public static void MapTickets(this WebApplication app) =>
+    public static void MapTickets(this WebApplication app)
+    {
+        app.MapGet("/v1/planets/{id}/{part:int}", SendPartAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
+            .WithSummary("Download a part of the planet that a ticket names")
+            .Produces<byte[]>(contentType: "application/octet-stream").ProducesProblem(StatusCodes.Status404NotFound);
         app.MapPost("/v1/tickets", IssueAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .WithMetadata(new AddressLimitExemption(IsQueued))
             .WithSummary("Request a ticket for the player's game server")
@@ -38,6 +43,16 @@ internal static class TicketsSetup
                 "the player's 'queuePosition', and a 'queuePass' to send as 'pass' with the next request.")
             .Produces<TicketReply>().ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
+    }
+
+    private static async Task<IResult> SendPartAsync(string id, int part, WorldPlanet planet, HttpContext context)
+    {
+        if (await planet.ReadPartAsync(id, part, context.RequestAborted) is not { } bytes)
+            return Problems.Of(StatusCodes.Status404NotFound, "The world has no such part of a planet.");
+
+        context.Response.Headers.CacheControl = "private, max-age=31536000, immutable";
+        return Results.Bytes(bytes);
+    }
 
     // Many players behind one address may wait at once. The limit of each account still applies.
     private static bool IsQueued(HttpContext context) => PlayerTokens.TryRead(context.User, out var player, out _) &&
@@ -45,8 +60,8 @@ internal static class TicketsSetup
 
     private static async Task<IResult> IssueAsync(
         HttpContext context, ClaimsPrincipal user, TicketQueue queue, TicketOffice office, RelayDoor relays, RateLimits limits,
-        AccountStore accounts, QueuePasses passes, MeshBoard board, TimeProvider time, CancellationToken cancellation, bool relay = false,
-        Guid? client = null, long? resume = null, string? pass = null)
+        AccountStore accounts, QueuePasses passes, MeshBoard board, WorldPlanet planet, TimeProvider time, CancellationToken cancellation,
+        bool relay = false, Guid? client = null, long? resume = null, string? pass = null)
     {
         if (!PlayerTokens.TryRead(user, out var player, out var name))
             return Problems.Unauthorized("The token does not identify a player.");
@@ -77,7 +92,11 @@ internal static class TicketsSetup
         }
 
         return ticket is not null
-            ? Results.Json(ticket with { Relay = relays.Open(player, context.Request.Host.Host, relay) })
+            ? Results.Json(ticket with
+            {
+                Relay = relays.Open(player, context.Request.Host.Host, relay),
+                Planet = await planet.DescribeAsync(cancellation),
+            })
             : wait is not null ? Problems.ComeBack(context, wait.Reason, RetryAfterSeconds)
             : Problems.Of(StatusCodes.Status409Conflict, "The account has logged in from another client.");
     }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Serialization;
+using PlanetarySurvival.Ops.Drawing;
 using PlanetarySurvival.Ops.Exporting;
 using Spectre.Console;
 
@@ -20,9 +21,10 @@ internal static class GameCommands
                 given.AddError($"Unknown option '{option}'. Give the game's name. Grants of items need no activation.");
         });
         var activate = new Command("activate", "Turns on a game. It cannot be undone.") { name };
-        return new Command("game", "Shows or activates the world's game, or exports a game for clients in other engines.")
+        return new Command("game", "Shows or activates the world's game, exports a game for other engines, or draws its planet.")
         {
             ExportCommand.Create(output, errors),
+            PlanetCommand.Create(output, errors),
             show.AskingGateway(errors,
                 async (gateway, _, cancellation) =>
                     Show(await gateway.ReadAsync<GameReply>(Route, cancellation), output)),

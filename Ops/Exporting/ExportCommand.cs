@@ -9,20 +9,14 @@ internal static class ExportCommand
 {
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var rules = new Argument<string>("rules")
-        {
-            Description = "The project with the game's class, its folder, or its built assembly. Its code is run.",
-            CustomParser = Arguments.Path,
-        };
         var folder = new Option<string>("--to") { Description = "The output folder.", Required = true, CustomParser = Arguments.Path };
-        var name = new Option<string?>("--class") { Description = "The game's class, if the assembly has several." };
         var export = new Command("export", "Writes a game's manifest, and its structs for C and C#, for Unity, Unreal and other engines.")
         {
-            rules, folder, name,
+            GameAssembly.Rules, folder, GameAssembly.Class,
         };
         return export.Running(errors, async (parsed, cancellation) =>
         {
-            var game = await GameAssembly.LoadAsync(parsed.GetRequiredValue(rules), parsed.GetValue(name)?.Trim(), cancellation);
+            var game = await GameAssembly.LoadAsync(parsed, cancellation);
             var manifest = GameManifest.Of(game);
             var code = new GameCode(manifest, game.Content);
             var to = Directory.CreateDirectory(parsed.GetRequiredValue(folder)).FullName;

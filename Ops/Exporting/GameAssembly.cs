@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Reflection;
@@ -8,8 +9,17 @@ namespace PlanetarySurvival.Ops.Exporting;
 /// <summary>Finds the game in a project or an assembly.</summary>
 internal static class GameAssembly
 {
-    public static async Task<GameDefinition> LoadAsync(string path, string? className, CancellationToken cancellation)
+    public static readonly Argument<string> Rules = new("rules")
     {
+        Description = "The project with the game's class, its folder, or its built assembly. Its code is run.",
+        CustomParser = Arguments.Path,
+    };
+
+    public static readonly Option<string?> Class = new("--class") { Description = "The game's class, if the assembly has several." };
+
+    public static async Task<GameDefinition> LoadAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        var (path, className) = (parsed.GetRequiredValue(Rules), parsed.GetValue(Class)?.Trim());
         if (Directory.Exists(path))
         {
             path = Directory.GetFiles(path, "*.csproj") is [var project] ? project

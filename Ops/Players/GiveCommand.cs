@@ -35,7 +35,7 @@ internal static partial class GiveCommand
     }
 
     // Anything else could change the route.
-    private static string KeyOf(string? given) => (given?.Trim() ?? $"ops-{Guid.NewGuid():N}") is var key && key.Trim('.').Length > 0 &&
+    internal static string KeyOf(string? given) => (given?.Trim() ?? $"ops-{Guid.NewGuid():N}") is var key && key.Trim('.').Length > 0 &&
         key.All(one => char.IsAsciiLetterOrDigit(one) || one is '-' or '_' or '.' or ':')
             ? key
             : throw new CommandException(ExitCode.Usage, "--key must consist of letters a-z, digits, hyphens, underscores, dots or colons.");

@@ -87,7 +87,7 @@ public sealed partial class GameClient
     // Standby connections too, so that a server which takes the player over shows the game from its first snapshot.
     private void SayHello()
     {
-        if (_components.Game is not { } game)
+        if (_components.Game is null && _session.OwnPlanet is null)
             return;
 
         Span<byte> hello = stackalloc byte[GameHello.SizeMax];
@@ -96,7 +96,10 @@ public sealed partial class GameClient
             if (_session.Connections.Open[i] is not { Connected: true, HasSaidHello: false } connection)
                 continue;
 
-            connection.Send(hello[..new GameHello(game.Name).Write(hello)], Delivery.Reliable);
+            if (_session.OwnPlanet is { } planet)
+                connection.Send(hello[..new PlanetHello(planet.Key).Write(hello)], Delivery.Reliable);
+            if (_components.Game is { } game)
+                connection.Send(hello[..new GameHello(game.Name).Write(hello)], Delivery.Reliable);
             connection.HasSaidHello = true;
         }
     }

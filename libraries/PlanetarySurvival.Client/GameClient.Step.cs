@@ -82,6 +82,9 @@ public sealed partial class GameClient
             case MessageKind.ReportAnswer when ReportAnswer.TryRead(message, out var answer):
                 _report.Answer(answer);
                 break;
+            case MessageKind.ServerTime when ServerTime.TryRead(message, out var time):
+                _worldClock.Hear(time, _clock.Now, Network.RoundTrip);
+                break;
             case MessageKind.ComponentUpdates:
                 if (connection == _session.Primary)
                     OnComponents(message);
@@ -107,9 +110,11 @@ public sealed partial class GameClient
         if (!_session.Believe(connection, authority, welcomes: true, out var tookOver))
             return;
 
-        if (Planet is null || Planet.Seed != welcome.PlanetSeed || Planet.RadiusMetres != (int)welcome.PlanetRadiusMetres)
+        var own = _session.OwnPlanet;
+        if (Planet is null || Planet.Key != (own?.Key ?? 0) || Planet.Seed != welcome.PlanetSeed ||
+            Planet.RadiusMetres != (int)welcome.PlanetRadiusMetres)
         {
-            Field = _openGround(new Planet(welcome.PlanetSeed, (int)welcome.PlanetRadiusMetres));
+            Field = _openGround(own ?? new Planet(welcome.PlanetSeed, (int)welcome.PlanetRadiusMetres));
             _ground.Clear();
         }
 

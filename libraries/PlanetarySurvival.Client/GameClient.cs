@@ -57,6 +57,7 @@ public sealed partial class GameClient : IDisposable
     private readonly WorldGameCheck _worldGame;
     private readonly Func<Planet, VoxelField> _openGround;
     private readonly bool _seesOthers;
+    private readonly WorldClock _worldClock = new();
 
     private ClientState _stateTold;
     private ClientProblem _warningTold = ClientProblem.None;
@@ -233,6 +234,12 @@ public sealed partial class GameClient : IDisposable
         get => _poses.Current;
         set => _poses.Set(value);
     }
+
+    /// <summary>
+    /// The time that a game's handlers read as <c>Now</c>, for day and night; null until a server has sent it, just after the welcome. It
+    /// does not depend on the device's calendar.
+    /// </summary>
+    public DateTimeOffset? WorldTime => _worldClock.At(_clock.Now);
 
     /// <summary>The planet; null before the first welcome.</summary>
     public Planet? Planet => Field?.Planet;

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World;
 using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Game;
@@ -29,12 +30,17 @@ public readonly record struct Cell
 
 /// <summary>The ground above or below a place.</summary>
 /// <param name="Place">Where a player would stand.</param>
-/// <param name="HeightMetres">Its height above sea level; negative under water.</param>
+/// <param name="HeightMetres">Its height above sea level, negative under water. Without a sea it is the altitude.</param>
 /// <param name="Material">What it consists of.</param>
 public readonly record struct Ground(WorldPosition Place, double HeightMetres, Material Material)
 {
     /// <summary>The metres of water above it.</summary>
-    public double WaterDepthMetres => Math.Max(0, -HeightMetres);
+    public double WaterDepthMetres => IsDry ? 0 : Math.Max(0, -HeightMetres);
+
+    private bool IsDry { get; init; }
+
+    internal static Ground On(Planet planet, WorldPosition place, Material material) =>
+        new(place, place.MetresFromCentre - (planet.HasSea ? planet.WaterMetres : planet.RadiusMetres), material) { IsDry = !planet.HasSea };
 }
 
 /// <summary>

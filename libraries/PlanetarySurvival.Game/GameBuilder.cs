@@ -37,14 +37,7 @@ public sealed partial class GameBuilder
     /// <param name="file">The name of a file that is an <c>EmbeddedResource</c> of the game's assembly.</param>
     public GameBuilder Content(string file)
     {
-        var names = _assembly.GetManifestResourceNames().Where(name => name == file || name.EndsWith($".{file}", StringComparison.Ordinal)).ToArray();
-        if (names is not [var name])
-        {
-            throw new InvalidOperationException(
-                $"{_assembly.GetName().Name} has {names.Length} resources named {file}. Its project needs one <EmbeddedResource Include=\"{file}\" />.");
-        }
-
-        using var text = new StreamReader(_assembly.GetManifestResourceStream(name)!);
+        using var text = new StreamReader(Resource(file));
         try
         {
             return Content(Items.Extend(text.ReadToEnd()));
@@ -168,6 +161,13 @@ public sealed partial class GameBuilder
         var message = Layout.Of<TMessage>(Layout.Roles.Message);
         var name = Name($"OnUndelivered<{message.Name}>", handler);
         return Add(new Handler(name, c => handler(c, message.Decode<TMessage>(c.Payload))) { Event = message, IsForUndelivered = true });
+    }
+
+    private Stream Resource(string file)
+    {
+        var names = _assembly.GetManifestResourceNames().Where(name => name == file || name.EndsWith($".{file}", StringComparison.Ordinal)).ToArray();
+        return names is [var name] ? _assembly.GetManifestResourceStream(name)! : throw new InvalidOperationException(
+            $"{_assembly.GetName().Name} has {names.Length} resources named {file}. Its project needs one <EmbeddedResource Include=\"{file}\" />.");
     }
 
     // The compiler gives a lambda a name that begins with '<'.

@@ -30,6 +30,15 @@ public abstract partial class GameContext
     /// <param name="jetpack">The same for thrust and top climbing speed. Below 0.62 it only slows a fall; at 0 it is off.</param>
     public abstract void SetMovement(double speed, double jump, double jetpack);
 
+    /// <summary>Whether a player has unlocked a technology of the content.</summary>
+    public abstract bool Knows(string technology);
+
+    /// <summary>
+    /// Unlocks a technology for a player, whatever it needs. The player gains the experience that it costs, so it is free. Returns false
+    /// if the player knows it already.
+    /// </summary>
+    public abstract bool Teach(string technology);
+
     /// <summary>Returns the name of the type of the entity in a player's hand; null if the hand is empty.</summary>
     public abstract string? HeldType(Hand hand);
 

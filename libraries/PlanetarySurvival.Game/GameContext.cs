@@ -148,6 +148,9 @@ public abstract partial class GameContext
     /// </summary>
     public abstract Ground? GroundAt(WorldPosition place);
 
+    /// <summary>Returns a field of the planet, such as its biome, at any place. Throws if the planet has no such field.</summary>
+    public abstract float FieldAt(string name, WorldPosition place);
+
     /// <summary>Returns a random number from 0 to <paramref name="count"/> - 1. A simulator seed replays it.</summary>
     public abstract int Random(int count);
 

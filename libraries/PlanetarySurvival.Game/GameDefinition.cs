@@ -1,6 +1,8 @@
 using System.Text;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.Game;
 
@@ -18,6 +20,7 @@ public sealed class GameDefinition
     private readonly Handler[][] _messages;
     private readonly Handler[][] _playerEvents;
     private readonly HashSet<Layout> _layouts;
+    private readonly Action<PlanetBuilder>? _declarePlanet;
 
     /// <summary>Calls <see cref="IGame.Define"/> and checks the result.</summary>
     /// <exception cref="InvalidOperationException">A declaration is wrong. The message names it.</exception>
@@ -31,6 +34,7 @@ public sealed class GameDefinition
         var declared = new GameBuilder(game.GetType().Assembly);
         game.Define(declared);
         Content = declared.Items;
+        _declarePlanet = declared.DeclarePlanet;
         Players = declared.Players;
         Handlers = declared.Handlers;
         LootLifetime = declared.LootLifetime;
@@ -139,6 +143,26 @@ public sealed class GameDefinition
     /// <exception cref="InvalidOperationException">A declaration is wrong. The message names it.</exception>
     public static GameDefinition Of<TGame>()
         where TGame : IGame, new() => new(new TGame());
+
+    /// <summary>Returns the game's planet, which is the standard one unless the game declares its own.</summary>
+    /// <exception cref="InvalidOperationException">The declaration is wrong, unbounded or too costly. The message names the cause.</exception>
+    public Planet CreatePlanet(ulong seed, int radiusMetres)
+    {
+        var declared = new PlanetBuilder(radiusMetres);
+        try
+        {
+            _declarePlanet?.Invoke(declared);
+        }
+        catch (Exception mistake) when (mistake is ArgumentException or KeyNotFoundException)
+        {
+            throw new InvalidOperationException($"The planet's declaration is wrong. {mistake.Message}", mistake);
+        }
+
+        var planet = new Planet(seed, declared);
+        return planet.Design.Materials.Where(material => Content.Find(material) is null).ToArray() is [var missing, ..]
+            ? throw new InvalidOperationException($"The planet has material {(int)missing}, but the content has no item of that number.")
+            : planet;
+    }
 
     internal EntityType? TypeOf(ushort number) => _types.GetValueOrDefault(number);
 

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace PlanetarySurvival.Game;
 
 /// <summary>
-/// Reads components and writes actions as text, for tools that lack the game's types. It needs only the entries of
+/// Reads components and writes actions and messages as text, for tools that lack the game's types. It needs only the entries of
 /// <see cref="GameDefinition.Schema"/>, which a world also stores.
 /// </summary>
 internal sealed class GameSchema
@@ -13,11 +13,14 @@ internal sealed class GameSchema
         var byKind = entries.OrderBy(entry => entry.Number).ToLookup(entry => entry.Kind, entry => (entry.Number, entry.Name));
         Components = Read(byKind, Layout.Roles.Component).ToDictionary(component => component.Number);
         Actions = Read(byKind, Layout.Roles.Action);
+        Messages = Read(byKind, Layout.Roles.Message);
     }
 
     public IReadOnlyDictionary<int, Struct> Components { get; }
 
     public IReadOnlyList<Struct> Actions { get; }
+
+    public IReadOnlyList<Struct> Messages { get; }
 
     /// <summary>The fields of each component in a block, by name. One that the schema lacks has its number and bytes instead.</summary>
     public Dictionary<string, Dictionary<string, string>> Describe(ReadOnlySpan<byte> block)
@@ -58,7 +61,7 @@ internal sealed class GameSchema
         return fields;
     }
 
-    /// <summary>A component or an action.</summary>
+    /// <summary>A component, an action or a message.</summary>
     internal sealed record Struct(int Number, string Name, IReadOnlyList<SchemaField> Fields)
     {
         /// <summary>The value of each field. Missing bytes read as zero, and those of unknown fields are shown in hexadecimal.</summary>

@@ -109,6 +109,10 @@ internal static class Exports
     [UnmanagedCallersOnly(EntryPoint = "ps_get_sea")]
     public static Status GetSea(ulong client, Pointer<Sea> sea) => Call(client, sea, static (c, sea) => c.GetSea(out sea.Value("sea")));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_time")]
+    public static Status GetTime(ulong client, Pointer<long> milliseconds) =>
+        Call(client, milliseconds, static (c, milliseconds) => c.GetTime(out milliseconds.Value("milliseconds")));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_get_others")]
     public static Status GetOthers(ulong client, Pointer<PlayerAvatar> array, uint capacity, Pointer<uint> count) =>
         Call(client, new Output<PlayerAvatar>(array, capacity, count), static (c, output) => c.GetOthers(output));
@@ -172,6 +176,14 @@ internal static class Exports
     [UnmanagedCallersOnly(EntryPoint = "ps_set_terrain_limits")]
     public static Status SetTerrainLimits(ulong client, Pointer<TerrainLimits> limits) =>
         Call(client, limits, static (c, limits) => c.SetTerrainLimits(limits.Value("limits")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_material")]
+    public static Status GetMaterial(ulong client, int number, Pointer<TerrainMaterial> material) =>
+        Call(client, (number, material), static (c, a) => c.GetMaterial(a.number, out a.material.Value("material")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_field")]
+    public static Status GetField(ulong client, Pointer<byte> name, Pointer<Vec3> place, Pointer<float> value) => Call(
+        client, (name, place, value), static (c, a) => c.GetField(a.name.Text("name"), a.place.Value("place"), out a.value.Value("value")));
 
     [UnmanagedCallersOnly(EntryPoint = "ps_raycast")]
     public static Status Raycast(ulong client, Pointer<TerrainRay> ray, Pointer<TerrainHit> hit) =>

@@ -87,9 +87,9 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
         {
             RequestKind.LogOut => () => DoneAsync(login.LogOutAsync()),
             RequestKind.Providers => () => ListAsync(login.GetLinkedProvidersAsync()),
-            RequestKind.Friends => () => ListAsync(login.GetFriendsAsync()),
+            RequestKind.Friends => async () => new() { Rows = [.. (await login.GetFriendDetailsAsync()).Select(Row.Of)] },
             RequestKind.Blocked => () => ListAsync(login.GetBlockedAsync()),
-            RequestKind.Leaderboard => async () => new() { Rows = await login.GetLeaderboardAsync(LeaderboardRows) },
+            RequestKind.Leaderboard => async () => new() { Rows = [.. (await login.GetLeaderboardAsync(LeaderboardRows)).Select(Row.Of)] },
             RequestKind.ReturnToSpawn => () => ReturnAsync(login),
             _ when !Enum.IsDefined(kind) => throw new ArgumentException($"There is no request of the kind {kind}."),
             _ when string.IsNullOrWhiteSpace(text) => throw new ArgumentException($"The request {kind} needs a text."),
@@ -180,7 +180,7 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
         if (ending.Login is { } login)
             TellToken(login, login.RefreshToken);
         foreach (var row in ending.Rows)
-            events.Add(new(new() { Kind = EventKind.RequestRow, Number = number, Value = row.Experience }, Name: row.Name));
+            events.Add(new(new() { Kind = EventKind.RequestRow, Number = number, Value = row.Value, Player = row.Player }, Name: row.Name));
         var done = new ClientEvent { Kind = EventKind.RequestDone, Number = number, Failure = ending.Failure, Value = ending.Value };
         events.Add(new(done, ending.Text, Subject: ending.Login));
     }
@@ -220,7 +220,7 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
         await request ? new() : new(Failure.NoSuchPlayer, "There is no such player.");
 
     private static async Task<Ending> ListAsync(Task<IReadOnlyList<string>> request) =>
-        new() { Rows = [.. (await request).Select(name => new RankedPlayer(name, 0))] };
+        new() { Rows = [.. (await request).Select(name => new Row(name))] };
 
     private static async Task<Ending> ReturnAsync(PlayerLogin login)
     {
@@ -233,8 +233,15 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
     {
         public long Value { get; init; }
 
-        public IReadOnlyList<RankedPlayer> Rows { get; init; } = [];
+        public IReadOnlyList<Row> Rows { get; init; } = [];
 
         public PlayerLogin? Login { get; init; }
+    }
+
+    private sealed record Row(string Name, long Value = 0, ulong Player = 0)
+    {
+        public static Row Of(RankedPlayer ranked) => new(ranked.Name, ranked.Experience);
+
+        public static Row Of(Friend friend) => new(friend.Name, friend.IsOnline switch { true => 1, false => 0, null => -1 }, friend.Id.Value);
     }
 }

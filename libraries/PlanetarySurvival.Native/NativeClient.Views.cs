@@ -50,7 +50,7 @@ internal sealed partial class NativeClient
     public Status GetSea(out Sea sea)
     {
         sea = default;
-        if (_client is not { Region.IsNone: false, Planet: { } planet } client)
+        if (_client is not { Region.IsNone: false, Planet: { HasSea: true } planet } client)
             return Status.None;
 
         // Counted from the player in double precision, because floats from the planet's centre are too coarse.
@@ -61,6 +61,31 @@ internal sealed partial class NativeClient
         sea.Radius = (float)planet.WaterMetres * _axes.Scale;
         sea.Surface = _axes.Out(upright.Of(Client.Placement.None with { Position = Vector3.UnitY * depth }));
         return Status.Ok;
+    }
+
+    public Status GetField(string name, Vec3 place, out float value)
+    {
+        value = 0;
+        if (_client is not { Region.IsNone: false, Planet: { } planet } client)
+            return Status.None;
+        if (!planet.Fields.Contains(name))
+            throw new ArgumentException($"The planet has no field '{name}'.");
+
+        value = planet.FieldAt(name, WorldPosition.From(client.Origin, _axes.Position(place, "place")));
+        return Status.Ok;
+    }
+
+    public Status GetMaterial(int number, out TerrainMaterial material)
+    {
+        var kind = number is >= 0 and < Contracts.Players.Item.MaterialsMax ? Content.FindItem(new ItemId((ushort)number)) : null;
+        material = new TerrainMaterial { Colour = kind?.Colour ?? 0, Hardness = kind?.Hardness ?? 0 };
+        return kind is null ? Status.None : Status.Ok;
+    }
+
+    public Status GetTime(out long milliseconds)
+    {
+        milliseconds = _client?.WorldTime?.ToUnixTimeMilliseconds() ?? 0;
+        return _client?.WorldTime is null ? Status.None : Status.Ok;
     }
 
     public Status GetOthers(Output<PlayerAvatar> output) => GetAvatars(_client is null ? [] : _client.Others, output);

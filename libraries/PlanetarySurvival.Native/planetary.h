@@ -44,7 +44,7 @@ typedef struct ps_placement { ps_vec3 position; ps_quat rotation; } ps_placement
 /* Why the last call on this thread failed. Never NULL; valid until the thread's next failure. */
 const char *ps_last_error(void);
 
-/* Writes 13 lines of hashes of terrain and movement, in 2,048 bytes at most. It takes seconds. A device whose lines equal those of
+/* Writes 15 lines of hashes of terrain and movement, in 2,048 bytes at most. It takes seconds. A device whose lines equal those of
    tests/World.Tests/Golden/terrain.txt and walk.txt computes the same bits as the servers. */
 ps_status ps_get_hashes(char *text, uint32_t capacity, uint32_t *count);
 
@@ -122,7 +122,7 @@ enum {
     PS_REQUEST_SET_PASSWORD = 2,    /* text: the new one */
     PS_REQUEST_PROVIDERS = 3,       /* a row for each linked provider */
     PS_REQUEST_UNLINK = 4,          /* text: the provider */
-    PS_REQUEST_FRIENDS = 5,         /* a row for each name */
+    PS_REQUEST_FRIENDS = 5,         /* a row for each, with its player; the value is 1 if it is online, 0 if not, and -1 if unknown */
     PS_REQUEST_ADD_FRIEND = 6,      /* text: the name */
     PS_REQUEST_REMOVE_FRIEND = 7,   /* text: the name */
     PS_REQUEST_BLOCKED = 8,         /* a row for each name */
@@ -228,8 +228,11 @@ ps_status ps_get_player(ps_client client, ps_player *player);
    upright: a plane there is exact nearby, and 0.6 m too high at 100 m on a planet of 8 km. */
 typedef struct ps_sea { ps_vec3 centre; float radius; ps_placement surface; } ps_sea;
 
-/* Returns PS_NONE, and zeros, until the player is in the world. */
+/* Returns PS_NONE, and zeros, until the player is in the world, and on a planet without a sea. */
 ps_status ps_get_sea(ps_client client, ps_sea *sea);
+
+/* The time that the game's handlers read, in milliseconds since 1970. Returns PS_NONE until a server has sent it. */
+ps_status ps_get_time(ps_client client, int64_t *milliseconds);
 
 /* The other players in view, interpolated for this frame. */
 ps_status ps_get_others(ps_client client, ps_avatar *avatars, uint32_t capacity, uint32_t *count);
@@ -376,6 +379,14 @@ typedef struct ps_terrain_limits {
 /* Limits the meshes that one update brings, and chooses the cores that build them. It may be called at any time. */
 ps_status ps_set_terrain_limits(ps_client client, const ps_terrain_limits *limits);
 
+typedef struct ps_material { uint32_t colour; /* 0xRRGGBB in sRGB */ int32_t hardness; /* stone has 16 */ } ps_material;
+
+/* A material of a vertex or a hit, 0 to 15. Those from 8 on are the game's own: PS_NONE unless the manifest has it. */
+ps_status ps_get_material(ps_client client, int32_t number, ps_material *material);
+
+/* A field that the game has declared for its planet, such as a biome. Returns PS_NONE until the player is in the world. */
+ps_status ps_get_field(ps_client client, const char *name, const ps_vec3 *place, float *value);
+
 typedef struct ps_ray { ps_vec3 from, direction; float length; } ps_ray;
 typedef struct ps_hit { ps_vec3 position, normal; float distance; int32_t material; } ps_hit;
 
@@ -394,7 +405,7 @@ enum {
     PS_EVENT_TELEPORTED = 6,     /* the player was teleported, however short the way; the view has jumped in this frame */
     PS_EVENT_MESH_ADDED = 7,     /* number, mesh */
     PS_EVENT_MESH_REMOVED = 8,   /* number. Its replacements are there by the end of this frame. */
-    PS_EVENT_REQUEST_ROW = 9,    /* number, name, value */
+    PS_EVENT_REQUEST_ROW = 9,    /* number, name, value, player */
     PS_EVENT_REQUEST_DONE = 10,  /* number, failure, text, value */
     PS_EVENT_REFRESH_TOKEN = 11, /* name, text. Store both before the next event. Empty text: the login has ended. */
     PS_EVENT_PROOF_NEEDED = 12,  /* number. Get a new proof for ps_answer_proof; also when a login must be renewed. */

@@ -14,6 +14,7 @@ internal static class Views
     {
         Type = "content",
         Items = content.Items.ToDictionary(kind => kind.Id.Number, kind => kind.Name),
+        Colours = content.Items.Where(kind => kind.Id.IsMaterial).ToDictionary(kind => kind.Id.Number, kind => kind.Colour),
         Recipes = content.Recipes.Select(recipe => new { recipe.Number, recipe.Name, Takes = Items(recipe.Inputs), Needs = recipe.Technology?.Number }),
         content.Technologies,
         Structures = content.Structures.ToDictionary(kind => kind.Item.Number, kind => new
@@ -46,6 +47,7 @@ internal static class Views
         {
             Centre = default(WorldPosition).RelativeTo(client.Origin),
             Water = client.Planet!.WaterMetres,
+            Fields = client.Planet.Fields.ToDictionary(name => name, name => client.Planet.FieldAt(name, client.Position)),
             Region = client.Region.ToString(),
             Feet = client.Me.Body.Position,
             FeetInPlayArea = client.PlayArea.To(client.Me.Body).Position,

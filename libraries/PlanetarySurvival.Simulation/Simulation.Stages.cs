@@ -106,7 +106,7 @@ public sealed partial class Simulation
 
         // Chat and Building
         _chat = new ChatStage(context, players, _sessions);
-        var edits = new TerrainTools(regions, terrain, players, updates, _ghosts, structures);
+        var edits = new TerrainTools(context, regions, terrain, players, updates, _ghosts, structures);
         var access = new Access(context);
         var networks = new MachineNetworks(context, regions, structures, access, _entityLists);
         var links = new BorderLinks(context, structures, networks);

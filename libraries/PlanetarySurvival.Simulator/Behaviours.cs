@@ -111,7 +111,7 @@ internal static class Behaviours
     private static Material Most(in Inventory inventory)
     {
         var most = 0;
-        for (var i = 1; i < Inventory.MaterialCount; i++)
+        for (var i = 1; i < Item.MaterialsMax; i++)
             most = inventory[i] > inventory[most] ? i : most;
         return (Material)most;
     }

@@ -81,20 +81,20 @@ public sealed class Census
     /// </summary>
     public Ground? GroundAt(double x, double z)
     {
-        var natural = ThinWorld.Beside(x, z);
-        var field = new VoxelField(ThinWorld.Planet, chunksMax: 1);
+        var natural = ThinWorld.Beside(x, z, _game);
+        var field = new VoxelField(ThinWorld.PlanetOf(_game), chunksMax: 1);
         foreach (var (chunk, delta) in EditedChunks)
             field.LoadDelta(chunk, delta);
         if (!GroundQueries.TryFloor(field, Vertical.Above(natural, GroundSearchMetres), 2 * GroundSearchMetres, out var floor))
             return null;
 
         var material = GroundQueries.MaterialAt(field, Vertical.Above(floor, -ChunkId.VoxelMetres / 2));
-        return new Ground(floor, floor.MetresFromCentre - ThinWorld.Planet.WaterMetres, material);
+        return Ground.On(field.Planet, floor, material);
     }
 
     /// <summary>Returns how far the ground at a place has been raised by edits, in metres. It is negative in a pit.</summary>
     public double? GroundRaisedMetres(double x, double z) =>
-        GroundAt(x, z)?.Place.MetresFromCentre - ThinWorld.Beside(x, z).MetresFromCentre;
+        GroundAt(x, z)?.Place.MetresFromCentre - ThinWorld.Beside(x, z, _game).MetresFromCentre;
 
     internal static bool IsPending(EntityRecord entity) => !entity.HasBody && BodilessFormat.Read(entity).Content is not null;
 

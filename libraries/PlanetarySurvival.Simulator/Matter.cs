@@ -10,12 +10,12 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>
-/// Units of each material that are carried, stored, built or lie about, and that edits put into the ground, less those that they took out. Only gathering and
-/// burning coal change the sums, and both are left out, so an edit or an item that is lost or doubled shows. What mail and a game's handlers add is subtracted.
+/// Units of each material that are carried, stored, built or lie about, and that edits put into the ground, less those that they took out. Only gathering,
+/// burning coal and some recipes change the sums, and those are left out, so an edit or an item that is lost or doubled shows. What mail and a game's handlers add is subtracted.
 /// </summary>
 internal sealed class Matter(WholeMesh mesh)
 {
-    private static readonly EntityRecord[] Spawned = [.. ThinWorld.Regions.SelectMany(region => SpawnDrops.In(region, ThinWorld.Planet))];
+    private EntityRecord[] Spawned => field ??= ThinWorld.SpawnedOn(ThinWorld.PlanetOf(mesh.Game?.Game));
 
     private readonly Dictionary<(ChunkId Chunk, ulong Stamp), (MaterialAmounts Units, byte[] Delta)> _chunks = [];
 
@@ -26,6 +26,12 @@ internal sealed class Matter(WholeMesh mesh)
     private long[] _difference = [];
     private List<EntityRecord> _lastEntities = [];
     private Duplicates _duplicates = new([]);
+
+    private int[] Unconserved => field ??=
+    [
+        .. Enumerable.Range(0, MaterialAmounts.MaterialsMax).Where(material => material == (int)Material.Coal || mesh.Content.Recipes.Any(
+            recipe => mesh.Content.MaterialsOf(recipe.Inputs)[material] != mesh.Content.MaterialsOf(recipe.Outputs)[material])),
+    ];
 
     /// <summary>How often the running mesh was compared.</summary>
     public int Checks { get; private set; }
@@ -161,7 +167,8 @@ internal sealed class Matter(WholeMesh mesh)
 
 
         var (messages, entities) = Game?.Balance(census, ref found) ?? default;
-        expected[(int)Material.Coal] = found[(int)Material.Coal] = 0;
+        foreach (var material in Unconserved)
+            expected[material] = found[material] = 0;
         long[] before = [.. expected, 0, 0], after = [.. mesh.Game?.ChecksMatter == false ? expected : found, messages, entities];
         _difference = [.. after.Select((now, i) => now - before[i] - _accepted[i])];
         _lastEntities = census.Entities;
@@ -215,9 +222,9 @@ internal sealed class Matter(WholeMesh mesh)
             sum[i] += edits.Units[i];
     }
 
-    private static MaterialAmounts Edits(ChunkId chunk, ReadOnlySpan<byte> bytes)
+    private MaterialAmounts Edits(ChunkId chunk, ReadOnlySpan<byte> bytes)
     {
-        var (sum, field) = (new MaterialAmounts(), new VoxelField(ThinWorld.Planet, chunksMax: 1));
+        var (sum, field) = (new MaterialAmounts(), new VoxelField(mesh.Planet, chunksMax: 1));
         field.LoadDelta(chunk, bytes);
         var delta = field.DeltaOf(chunk)!;
         for (var i = 0; i < ChunkId.Voxels; i++)
@@ -227,7 +234,7 @@ internal sealed class Matter(WholeMesh mesh)
 
             var (x, y, z) = (chunk.X * 32 + (i & 31), chunk.Y * 32 + (i >> 5 & 31), chunk.Z * 32 + (i >> 10));
             sum[material] += VoxelContent.Of(density);
-            sum[(int)ThinWorld.Planet.MaterialOfVoxel(x, y, z)] -= VoxelContent.Of(ThinWorld.Planet.DensityOfVoxel(x, y, z));
+            sum[(int)field.Planet.MaterialOfVoxel(x, y, z)] -= VoxelContent.Of(field.Planet.DensityOfVoxel(x, y, z));
         }
 
         return sum;

@@ -27,10 +27,10 @@ internal static class OldWorld
     public static void FillRegion(WholeMesh mesh, int count)
     {
         var (x, z) = (mesh.Time.Chance(0.5) ? 1 : -1, mesh.Time.Chance(0.5) ? 1 : -1);
-        var spawned = SpawnDrops.In(RegionId.At(ThinWorld.Beside(x, z), 0), ThinWorld.Planet).ToList();
+        var spawned = SpawnDrops.In(RegionId.At(ThinWorld.Beside(x, z), 0), mesh.Planet).ToList();
         spawned.ForEach(drop => Save(mesh, drop));
         for (var i = spawned.Count; i < count; i++)
-            AddDrop(mesh, i, ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32)));
+            AddDrop(mesh, i, ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32), mesh.Game?.Game));
     }
 
     /// <summary>Fills four parts of one region with item drops, as a world does that was saved while the region was divided.</summary>
@@ -64,8 +64,9 @@ internal static class OldWorld
             var kind = GameContent.Standard.Structures.Single(kind => kind.Name == name);
             var time = kind.Machine is null ? 0 : mesh.Time.Date.ToUnixTimeSeconds() * Base.TicksPerSecond;
             var lump = new EntityRecord(
-                BuildRules.Standing(kind, new BodyId(id++), ThinWorld.Beside(x, z), yaw), kind.Item, 1, new Structure(new PlayerId(5), state, time, time));
-            Save(mesh, lump, mesh.Time.Chance(0.2) ? ThinWorld.Beside(-x, z) : null);
+                BuildRules.Standing(kind, new BodyId(id++), ThinWorld.Beside(x, z, mesh.Game?.Game), yaw), kind.Item,
+                1, new Structure(new PlayerId(5), state, time, time));
+            Save(mesh, lump, mesh.Time.Chance(0.2) ? ThinWorld.Beside(-x, z, mesh.Game?.Game) : null);
             mesh.Matter.Give(lump);
         }
     }

@@ -34,7 +34,8 @@ internal sealed class SimulatedGateway(WholeMesh mesh, PlayerId player, string n
 
         mesh.Time.Tell($"{name} gets a ticket for {server}, session {_session + 1}");
         var ticket = new GameTicket(server, Host, Port, Issue(++_session, server, isStandby: false), default, default, _session, player);
-        return Task.FromResult(new FoundServer(ticket, ServerPlace.Direct(server, Host, Port, [IPAddress.Parse(Host)]), Relay: null));
+        var place = ServerPlace.Direct(server, Host, Port, [IPAddress.Parse(Host)]);
+        return Task.FromResult(new FoundServer(ticket, place, Relay: null) { Planet = mesh.Planet.IsStandard ? null : mesh.Planet });
 
         static Task<FoundServer> Refuse(GatewayException failure) => Task.FromException<FoundServer>(failure);
     }

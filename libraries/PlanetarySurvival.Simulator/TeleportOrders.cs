@@ -23,8 +23,8 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         if (player.Role is Role.Builder or Role.Bot || player.Last.Tick == 0 || _open.ContainsKey(player.Id))
             return;
 
-        var place = player.Role == Role.Digger ? ThinWorld.Beside(player.Place.X > 0 ? -3 : 3, mesh.Time.Between(50.0, 70.0))
-            : player.Place.Y > 0 ? ThinWorld.Planet.Surface(WorldPosition.FromMetres(mesh.Time.Between(-3.0, 3.0), -ThinWorld.RadiusMetres, 10))
+        var place = player.Role == Role.Digger ? ThinWorld.Beside(player.Place.X > 0 ? -3 : 3, mesh.Time.Between(50.0, 70.0), mesh.Game?.Game)
+            : player.Place.Y > 0 ? mesh.Planet.Surface(WorldPosition.FromMetres(mesh.Time.Between(-3.0, 3.0), -ThinWorld.RadiusMetres, 10))
             : default(WorldPosition?);
         Order(player, place);
     }
@@ -59,7 +59,7 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         {
             mesh.Time.Tell($"the teleport of player {order.Player} is finished");
             mesh.Count("teleports");
-            mesh.Observer.Destinations[order.Player] = order.Place ?? ThinWorld.Planet.SpawnPlace(order.Player);
+            mesh.Observer.Destinations[order.Player] = order.Place ?? mesh.Planet.SpawnPlace(order.Player);
         }
 
         return finish;

@@ -50,17 +50,17 @@ internal sealed partial class WholeMesh
         foreach (var (time, after) in Game.Skips)
             Time.After(Beginning + (long)after.TotalMicroseconds, () => Skip(time));
         foreach (var (index, (x, z, play, items)) in Game.Bots.Index())
-            Join(FirstBot + (ulong)index, Role.Bot, ThinWorld.Beside(x, z), items, play);
+            Join(FirstBot + (ulong)index, Role.Bot, ThinWorld.Beside(x, z, Game.Game), items, play);
 
         foreach (var (index, (type, x, z)) in Game.Entities.Index())
         {
-            var place = Vertical.Above(ThinWorld.Beside(x, z), type.Motion == EntityMotion.Walking ? 0 : type.Shape.HalfY);
+            var place = Vertical.Above(ThinWorld.Beside(x, z, Game.Game), type.Motion == EntityMotion.Walking ? 0 : type.Shape.HalfY);
             OldWorld.Save(this, EntityRecord.Spawned(new BodyId(FirstEntity + (ulong)index), type, place));
         }
 
         foreach (var (index, (kind, x, z, owner, items)) in Game.Structures.Index())
         {
-            var body = BuildRules.Standing(kind, new BodyId(FirstStructure + (ulong)index), ThinWorld.Beside(x, z), yaw: 0);
+            var body = BuildRules.Standing(kind, new BodyId(FirstStructure + (ulong)index), ThinWorld.Beside(x, z, Game.Game), yaw: 0);
             var structure = new Structure(new PlayerId((ulong)((long)FirstBot + owner)), new MachineState(0, 0, default) { Items = items });
             var built = EntityRecord.Built(kind, body, structure);
             Matter.Give(built);

@@ -92,7 +92,7 @@ internal sealed partial class WholeMesh
     /// <summary>Null unless this is a directed test.</summary>
     public Script? Script { get; }
 
-    public World.Planet Planet => Script?.Planet ?? ThinWorld.Planet;
+    public World.Planet Planet => Script?.Planet ?? ThinWorld.PlanetOf(Game?.Game);
 
     /// <summary>A seed lasts seconds, so its pauses before a retry are much shorter than the product's.</summary>
     public PlanningOptions Planning => Script?.Planning ?? new()
@@ -400,8 +400,9 @@ internal sealed partial class WholeMesh
         // A game could push a gatherer or take its items, and no check would then know what it should have.
         var role = id > 6 ? Role.Digger : id > 4 ? Role.Builder : id % 2 == 0 && Game is null ? Role.Gatherer : Role.Digger;
         var place = role == Role.Builder
-            ? ThinWorld.Beside(Time.Between(0.0, 2.0), Time.Between(-61.0, -60.0))
-            : ThinWorld.Beside(Time.Between(-3.0, 3.0), Time.Between(-12.0, 12.0) + (role != Role.Digger ? 0 : id > 6 ? 4.0 * id + 50 : 60));
+            ? ThinWorld.Beside(Time.Between(0.0, 2.0), Time.Between(-61.0, -60.0), Game?.Game)
+            : ThinWorld.Beside(
+                Time.Between(-3.0, 3.0), Time.Between(-12.0, 12.0) + (role != Role.Digger ? 0 : id > 6 ? 4.0 * id + 50 : 60), Game?.Game);
         Join(id, role, place, new Stock(Behaviours.Kit(role)));
     }
 

@@ -10,7 +10,7 @@ public partial class Sea : MeshInstance3D
 
     public void Draw(GameClient client)
     {
-        if (client.Planet is not { } planet)
+        if (client.Planet is not { HasSea: true } planet)
             return;
 
         // From the feet, because the planet's centre is too far away for floats.

@@ -1,13 +1,10 @@
 using Godot;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.World.Content;
 
 /// <summary>Mirrors the SDK's terrain meshes as child nodes.</summary>
 public partial class Terrain : Node3D
 {
-    // By material: stone, sand, soil, iron, coal, copper, ice, titanium.
-    private static readonly Color[] Colours =
-        [Colors.Gray, Colors.Wheat, Colors.OliveDrab, Colors.Sienna, Colors.DarkSlateGray, Colors.Chocolate, Colors.LightCyan, Colors.Silver];
-
     [Export] public Material Ground = null!;
 
     private readonly Dictionary<TerrainMesh, MeshInstance3D> _nodes = [];
@@ -18,7 +15,7 @@ public partial class Terrain : Node3D
         _meshes = OS.HasFeature("mobile") ? TerrainMeshes.ForStandaloneHeadset(client) : new TerrainMeshes(client);
         _meshes.Added += mesh => AddChild(_nodes[mesh] = new MeshInstance3D
         {
-            Mesh = Convert(mesh),
+            Mesh = Convert(mesh, client.Content),
             MaterialOverride = Ground,
             Position = mesh.Origin.RelativeTo(client.Origin).ToGodot(),
         });
@@ -34,14 +31,15 @@ public partial class Terrain : Node3D
     public override void _ExitTree() => _meshes.Dispose();
 
     // Flipping z also gives the triangles Godot's winding.
-    private static ArrayMesh Convert(TerrainMesh mesh)
+    private static ArrayMesh Convert(TerrainMesh mesh, GameContent content)
     {
         var vertices = mesh.Vertices.ToArray();
         var arrays = new Godot.Collections.Array();
         arrays.Resize((int)Mesh.ArrayType.Max);
         arrays[(int)Mesh.ArrayType.Vertex] = Array.ConvertAll(vertices, vertex => (vertex.Metres * mesh.Scale).ToGodot());
         arrays[(int)Mesh.ArrayType.Normal] = Array.ConvertAll(vertices, vertex => vertex.Normal.ToGodot().Normalized());
-        arrays[(int)Mesh.ArrayType.Color] = Array.ConvertAll(vertices, vertex => Colours[(int)vertex.Material % Colours.Length]);
+        arrays[(int)Mesh.ArrayType.Color] =
+            Array.ConvertAll(vertices, vertex => new Color((content.Find(vertex.Material)?.Colour ?? 0x808080) << 8 | 0xFF));
         arrays[(int)Mesh.ArrayType.Index] = mesh.Indices.ToArray();
 
         var converted = new ArrayMesh();

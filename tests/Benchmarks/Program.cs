@@ -8,6 +8,7 @@ using PlanetarySurvival.Benchmarks.Entrance;
 using PlanetarySurvival.Benchmarks.Links;
 using PlanetarySurvival.Benchmarks.Play;
 using PlanetarySurvival.Benchmarks.Start;
+using PlanetarySurvival.Benchmarks.Terrain;
 using PlanetarySurvival.Benchmarks.Trials;
 using PlanetarySurvival.Integration.Tests.Crashes;
 
@@ -53,6 +54,7 @@ return args switch
         await RealCrowdFigures.RunAsync(checkout, number, grows: mode == "real"),
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
+    ["terrain", var checkout] => TerrainFigures.Run(checkout),
     ["timers"] => TimerFigures.Run(),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var rate, var seconds] =>
         Baseline.Serve(way, new Traffic(clients, input, snapshot, rate), seconds),
@@ -121,6 +123,8 @@ static int Help()
                            only the CPU time, for a crowd of this size (seven minutes)
         creatures [seconds]
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
+        terrain <folder>   the standard planet's voxels and their cost, beside the checkout in <folder>, whose game server is built in
+                           Release; fails if a required figure is missed (one minute)
         timers             a server's tick with 100000 waiting timers, and when all of them are overdue (20 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
         entrance <folder>  password logins and the relay's CPU time, beside a mesh of the checkout in <folder>; fails if a required

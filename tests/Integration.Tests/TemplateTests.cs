@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace PlanetarySurvival.Integration.Tests;
 
-/// <summary>Follows "Write your game" in an empty folder, with the packages of this build.</summary>
+/// <summary>Follows "Write your game" and "Your own planet" in an empty folder, with the packages of this build.</summary>
 [Collection("whole mesh")]
 [Trait("Tier", "2")]
 public sealed partial class TemplateTests : IDisposable
@@ -67,6 +67,34 @@ public sealed partial class TemplateTests : IDisposable
         string[] filter = Soak.Or<string[]>(["--filter-class", "Tests.PastureTests"], []);
         await ChildProcess.RunAsync(Game, ["dotnet", "test", "--no-build", .. filter]);
         Assert.False(Directory.Exists(Path.Combine(Game, ".data", "world")), "A test has opened the developer's world.");
+    }
+
+    [Fact]
+    [Trait("Run", "Soak")]
+    public async Task The_guide_to_planets_makes_a_desert_that_Play_shows_and_a_reload_cannot_change()
+    {
+        var browser = await _chromium.GetAsync();
+        await _feed.CreateGameAsync(Game);
+        FollowGuide((await File.ReadAllTextAsync(SourceRoot.Find("docs", "planet.md"))).Split("## The parts")[0]);
+        await Dotnet.RunAsync(Game, "build", "-warnaserror");
+        await ChildProcess.RunAsync(Game, ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), "game", "planet", "Rules"]);
+        Assert.True(File.Exists(Path.Combine(Game, "cut.png")));
+        await ChildProcess.RunAsync(Game, ["dotnet", "test", "--no-build", "--filter-class", "Tests.PastureTests"]);
+
+        await using var mesh = _mesh = ChildProcess.Start(Game, [.. Run("AppHost"), "--fresh", "--no-monitoring", "--MeshHost:Ports=free"]);
+        try
+        {
+            await using var visit = await PlayPage.OpenAsync(new Uri(await UntilPrintedAsync(@"Play +(http\S+)")), browser, "grace", 960, 600);
+            await Expect(visit.Page.Locator("#components")).ToContainTextAsync("heat = 45", new() { Timeout = 120_000 });
+            var file = Path.Combine(Game, "Rules", "Desert.cs");
+            await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace("canyon * 22", "canyon * 23"));
+            await UntilPrintedAsync(@"was refused, so the previous one plays on\.\s+The game's planet differs.*--fresh");
+        }
+        finally
+        {
+            await mesh.TerminateAsync(Wait.Limit);
+            TestContext.Current.TestOutputHelper!.WriteLine(mesh.Output);
+        }
     }
 
     public void Dispose()

@@ -26,7 +26,6 @@ public class GoldenTests
                 var frame = RegionId.At(place).Origin;
                 Append(hash, place);
                 Append(hash, planet.Density(frame, place.RelativeTo(frame) + new Vector3(0.3f, -1.7f, 2.9f)));
-                Append(hash, planet.MaterialAt(place));
             }
         }
 

@@ -42,14 +42,13 @@ public class TerrainStatisticsTests
     [Fact]
     public void There_are_overhangs_that_are_no_caves()
     {
-        var recipe = new TerrainRecipe(20261123, 8000);
         var planet = new Planet(20261123, 8000);
         var overhangs = 0;
         foreach (var direction in TerrainTests.Directions(4000))
         {
             var surface = planet.Surface(direction);
             for (var metres = 1.5; metres < 25; metres += 0.8)
-                overhangs += Ground(recipe, surface, metres) < -0.5f ? 1 : 0;
+                overhangs += Ground(planet, surface, metres) < -0.5f ? 1 : 0;
         }
 
         Assert.True(overhangs > 5, $"Air under ground in {overhangs} places.");
@@ -61,17 +60,17 @@ public class TerrainStatisticsTests
     public void Half_the_hollow_hills_have_caves_that_one_can_walk_into(ulong seed, int radiusMetres)
     {
         var planet = new Planet(seed, radiusMetres);
-        var recipe = new TerrainRecipe(seed, radiusMetres);
+        var (hollows, mountains) = (new NoiseLayer(NoiseLayer.Mix(seed) + 14, 9, 1), new NoiseLayer(NoiseLayer.Mix(seed) + 7, 11, 1));
         var (regions, entered) = (0, 0);
         foreach (var direction in TerrainTests.Directions(4000))
         {
             var surface = planet.Surface(direction);
             var (x, y, z) = Voxel(surface, 0);
-            if (recipe.Hollows.At(x, y, z) < 0.4f || recipe.Mountains.At(x, y, z) < 0.1f || surface.MetresFromCentre < planet.WaterMetres)
+            if (hollows.At(x, y, z) < 0.4f || mountains.At(x, y, z) < 0.1f || surface.MetresFromCentre < planet.WaterMetres)
                 continue;
 
             regions++;
-            entered += VoxelsWithin(planet, recipe, ChunkId.At(surface)) > 300 ? 1 : 0;
+            entered += VoxelsWithin(planet, ChunkId.At(surface)) > 300 ? 1 : 0;
             if (regions == 6)
                 break;
         }
@@ -86,7 +85,6 @@ public class TerrainStatisticsTests
     public void Caves_open_here_and_there_but_do_not_pock_the_land(ulong seed, int radiusMetres)
     {
         var planet = new Planet(seed, radiusMetres);
-        var recipe = new TerrainRecipe(seed, radiusMetres);
         var (land, open) = (0, 0);
         foreach (var direction in TerrainTests.Directions(Soak.Or(20_000, 80_000)))
         {
@@ -96,7 +94,7 @@ public class TerrainStatisticsTests
 
             var (x, y, z) = Voxel(surface, 2);
             land++;
-            open += planet.DensityOfVoxel(x, y, z) < 0 && Ground(recipe, surface, 2) > 1 ? 1 : 0;
+            open += planet.DensityOfVoxel(x, y, z) < 0 && Ground(planet, surface, 2) > 1 ? 1 : 0;
         }
 
         // An opening is about 50 m² wide: 2 to 25 a km².
@@ -107,15 +105,14 @@ public class TerrainStatisticsTests
     public void No_cave_is_deeper_than_is_said_and_none_is_near_a_pole()
     {
         var planet = new Planet(20261123, 8000);
-        var recipe = new TerrainRecipe(20261123, 8000);
         foreach (var direction in TerrainTests.Directions(500))
         {
             var surface = planet.Surface(direction);
             for (var metres = 0.8; metres < 300; metres += 3)
             {
                 var (x, y, z) = Voxel(surface, metres);
-                var ground = TerrainPoint.GroundMetres(recipe, x, y, z, out _, out _, out _, out _);
-                Assert.False(ground > TerrainRecipe.CaveDepthMetresMax && planet.DensityOfVoxel(x, y, z) < VoxelDensity.Max);
+                var ground = DepthOf(planet, x, y, z);
+                Assert.False(ground > 180 && planet.DensityOfVoxel(x, y, z) < VoxelDensity.Max);
             }
         }
 
@@ -142,8 +139,8 @@ public class TerrainStatisticsTests
     public void Every_ore_is_found_and_only_within_its_depths(ulong seed, int radiusMetres)
     {
         var planet = new Planet(seed, radiusMetres);
-        var recipe = new TerrainRecipe(seed, radiusMetres);
-        var bands = new[] { TerrainRecipe.Coal, TerrainRecipe.Iron, TerrainRecipe.Copper, TerrainRecipe.Titanium };
+        (Material Material, int ShallowMetres, int DeepMetres)[] bands =
+            [(Material.Coal, 3, 70), (Material.Iron, 2, 130), (Material.Copper, 15, 160), (Material.Titanium, 70, 220)];
         var found = new int[8];
         foreach (var direction in TerrainTests.Directions(600))
         {
@@ -155,7 +152,7 @@ public class TerrainStatisticsTests
                 found[(int)material]++;
                 foreach (var band in bands.Where(band => band.Material == material))
                 {
-                    var ground = TerrainPoint.GroundMetres(recipe, x, y, z, out _, out _, out _, out _);
+                    var ground = DepthOf(planet, x, y, z);
                     Assert.True(ground > band.ShallowMetres && ground < band.DeepMetres, $"{material} at {ground} m");
                 }
             }
@@ -188,7 +185,7 @@ public class TerrainStatisticsTests
     }
 
     // Walks from the open air through all air that is connected, and counts what it finds under more than 4 m of what was rock.
-    private static int VoxelsWithin(Planet planet, TerrainRecipe recipe, ChunkId middle)
+    private static int VoxelsWithin(Planet planet, ChunkId middle)
     {
         const int chunks = 4;
         const int edge = chunks * 32;
@@ -226,8 +223,7 @@ public class TerrainStatisticsTests
         sbyte At(int x, int y, int z) =>
             densities[(x >> 5) + chunks * (y >> 5) + chunks * chunks * (z >> 5)][(x & 31) | ((y & 31) << 5) | ((z & 31) << 10)];
 
-        float Depth(int x, int y, int z) => TerrainPoint.GroundMetres(
-            recipe, (first.X << 5) + x, (first.Y << 5) + y, (first.Z << 5) + z, out _, out _, out _, out _);
+        float Depth(int x, int y, int z) => DepthOf(planet, (first.X << 5) + x, (first.Y << 5) + y, (first.Z << 5) + z);
 
         // Half a metre of air around: a player's width.
         void Visit(int x, int y, int z)
@@ -239,11 +235,13 @@ public class TerrainStatisticsTests
         }
     }
 
-    private static float Ground(TerrainRecipe recipe, WorldPosition surface, double metresBelow)
+    private static float Ground(Planet planet, WorldPosition surface, double metresBelow)
     {
         var (x, y, z) = Voxel(surface, metresBelow);
-        return TerrainPoint.GroundMetres(recipe, x, y, z, out _, out _, out _, out _);
+        return DepthOf(planet, x, y, z);
     }
+
+    private static float DepthOf(Planet planet, int x, int y, int z) => VoxelProbe.Mine.ValueOf(planet.Voxels.Tape, Output.Depth, x, y, z);
 
     private static (int X, int Y, int Z) Voxel(WorldPosition surface, double metresBelow)
     {

@@ -57,8 +57,8 @@ public class TerrainTests
             (lowest, highest) = (Math.Min(lowest, height), Math.Max(highest, height));
         }
 
-        Assert.InRange(lowest, -Planet.ReliefMetresMax, -50);
-        Assert.InRange(highest, 50, Planet.ReliefMetresMax);
+        Assert.InRange(lowest, -300, -50);
+        Assert.InRange(highest, 50, 300);
     }
 
     [Theory]
@@ -149,20 +149,6 @@ public class TerrainTests
         }
 
         Assert.InRange(regions.Count, 4, 8);
-    }
-
-    [Fact]
-    public void All_materials_lie_within_a_walk_of_the_spawn_place()
-    {
-        var found = new int[Inventory.MaterialCount];
-        for (var x = -100; x < 100; x += 4)
-        {
-            for (var z = -100; z < 100; z += 4)
-                found[(int)Home.MaterialAt(WorldPosition.FromMetres(x, Home.RadiusMetres, z))]++;
-        }
-
-        // Coal, copper, ice and titanium lie deep or far.
-        Assert.All(found[..4], count => Assert.True(count > 20, $"Of 2500 places: {string.Join(", ", found)}."));
     }
 
     internal static double SlopeDegrees(Planet planet, WorldPosition surface)

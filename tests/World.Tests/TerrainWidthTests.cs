@@ -71,7 +71,7 @@ public class TerrainWidthTests
         var planet = new Planet(1, 1000);
         var chunk = ChunkId.At(planet.Surface(default));
         var (density, material) = (new sbyte[ChunkId.Voxels], new byte[ChunkId.Voxels]);
-        Assert.Throws<ArgumentOutOfRangeException>(() => planet.GenerateBy(2, chunk, density, material));
+        Assert.Throws<ArgumentOutOfRangeException>(() => planet.Voxels.Generate(2, chunk, density, material));
     }
 
     [Fact]
@@ -93,7 +93,6 @@ public class TerrainWidthTests
             planet.Classify(chunk);
             var place = planet.Surface(chunk.Origin);
             planet.Density(place, default);
-            planet.MaterialAt(place);
             planet.SpawnPlace(new PlayerId(5));
             planet.MaterialOfVoxel(chunk.X << 5, chunk.Y << 5, chunk.Z << 5);
         }
@@ -114,7 +113,7 @@ public class TerrainWidthTests
     private static (sbyte[] Density, byte[] Material) Generated(Planet planet, ChunkId chunk, int lanes)
     {
         var (density, material) = (new sbyte[ChunkId.Voxels], new byte[ChunkId.Voxels]);
-        planet.GenerateBy(lanes, chunk, density, material);
+        planet.Voxels.Generate(lanes, chunk, density, material);
         return (density, material);
     }
 

@@ -13,7 +13,8 @@ const SMALLEST_METRES = 500;
 const CELLS_MAX = 128;
 const ZONES_MAX = 48;
 
-const COLOURS = ['#8b8680', '#d8c08a', '#6f8f4e', '#a5654a', '#4c4a4a', '#a8703f', '#eef3f7', '#8f93a3'].map(hex => new Color(hex));
+// Soil is green from above, as in Play.
+const GRASS = { 2: '#6f8f4e' };
 
 export class Ground {
   group = new Group();
@@ -24,6 +25,7 @@ export class Ground {
 
   constructor(planet) {
     this.planet = planet;
+    this.colours = Array.from({ length: 16 }, (_, material) => new Color(GRASS[material] ?? planet.colours[material] ?? 'grey'));
     this.index = new BufferAttribute(new Uint16Array(squares()), 1);
     this.material = makeMaterial(planet);
   }
@@ -163,7 +165,7 @@ export class Ground {
     tile.isAsked = true;
     this.#asked++;
     try {
-      const answer = await fetch(`/api/v1/planet/tiles/${tile.key}?seed=${this.planet.seed}`);
+      const answer = await fetch(`/api/v1/planet/tiles/${tile.key}?key=${this.planet.key}`);
       if (answer.ok)
         this.#take(tile, await answer.arrayBuffer());
     } catch {
@@ -178,7 +180,7 @@ export class Ground {
   #take(tile, bytes) {
     const places = new Float32Array(bytes, 0, 3 * VERTICES * VERTICES);
     const colours = new Float32Array(places.length);
-    new Uint8Array(bytes, 4 * places.length).forEach((material, i) => COLOURS[material % COLOURS.length].toArray(colours, 3 * i));
+    new Uint8Array(bytes, 4 * places.length).forEach((material, i) => this.colours[material].toArray(colours, 3 * i));
 
     const geometry = new BufferGeometry();
     geometry.setIndex(this.index);

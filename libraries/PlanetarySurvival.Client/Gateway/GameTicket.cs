@@ -20,6 +20,9 @@ internal sealed record GameTicket(
 {
     /// <summary>The server's UDP port for LiteNetLib; 0 if it has none.</summary>
     public ushort LiteNetLibPort { get; init; }
+
+    /// <summary>What to download before connecting; null for the standard planet.</summary>
+    public PlanetAnswer? Planet { get; init; }
 }
 
 /// <summary>The way through a relay.</summary>

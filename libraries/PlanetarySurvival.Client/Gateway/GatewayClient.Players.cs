@@ -8,8 +8,11 @@ namespace PlanetarySurvival.Client;
 // Requests about players: friends, blocks, the return to the spawn, names, the leaderboard and the account. PlayerLogin supplies their session.
 public sealed partial class GatewayClient
 {
-    internal async Task<IReadOnlyList<string>> GetFriendsAsync(GatewaySession session, CancellationToken cancellation) =>
-        await GetAsync(session, "v1/friends", GatewayJson.Default.FriendsAnswer, answer => answer.Friends, cancellation).ConfigureAwait(false);
+    internal async Task<IReadOnlyList<Friend>> GetFriendsAsync(GatewaySession session, CancellationToken cancellation) => Array.ConvertAll(
+        await GetAsync(session, "v1/friends", GatewayJson.Default.FriendsAnswer, answer => answer.Details, cancellation).ConfigureAwait(false),
+        friend => PlayerId.TryParse(friend.Player, out var id)
+            ? new Friend(friend.Name, id, friend.IsOnline)
+            : throw new GatewayException(GatewayFailure.Malformed, $"The gateway has sent no valid id for the friend {friend.Name}."));
 
     internal async Task<IReadOnlyList<string>> GetBlocksAsync(GatewaySession session, CancellationToken cancellation) =>
         await GetAsync(session, "v1/blocks", GatewayJson.Default.BlocksAnswer, answer => answer.Blocks, cancellation).ConfigureAwait(false);
@@ -61,6 +64,14 @@ public sealed partial class GatewayClient
         await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
         return await ReadAsync(answer, GatewayJson.Default.GameAnswer, cancellation).ConfigureAwait(false)
             ?? throw Malformed(answer, "the game is missing");
+    }
+
+    internal async Task<byte[]> GetPlanetPartAsync(GatewaySession session, string id, int part, CancellationToken cancellation)
+    {
+        using var request = Authorized(session, HttpMethod.Get, $"v1/planets/{Uri.EscapeDataString(id)}/{part}");
+        using var answer = await SendAsync(request, cancellation, _contentHttp).ConfigureAwait(false);
+        await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
+        return await answer.Content.ReadAsByteArrayAsync(cancellation).ConfigureAwait(false);
     }
 
     internal Task<IdentityAnswer[]> GetIdentitiesAsync(GatewaySession session, CancellationToken cancellation) =>

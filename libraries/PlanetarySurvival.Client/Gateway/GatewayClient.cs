@@ -57,6 +57,9 @@ public sealed partial class GatewayClient : IDisposable
         };
     }
 
+    /// <summary>Shared by all of its players.</summary>
+    internal PlanetDownload Planet { get; } = new();
+
     /// <summary>The gateway's address.</summary>
     public Uri Address { get; }
 
@@ -180,6 +183,7 @@ public sealed partial class GatewayClient : IDisposable
             ticket.Relay is null ? null : Check(answer, ticket.Relay))
         {
             LiteNetLibPort = ticket.LiteNetLibPort ?? 0,
+            Planet = ticket.Planet,
         };
     }
 

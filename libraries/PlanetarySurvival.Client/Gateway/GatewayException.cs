@@ -24,10 +24,17 @@ public sealed class GatewayException(GatewayFailure failure, string message, Tim
     /// <summary>Whether the client has refused the world's game.</summary>
     internal bool IsOtherGame { get; init; }
 
+    /// <summary>Whether the client cannot read the world's planet.</summary>
+    internal bool NeedsUpdate { get; init; }
+
+    /// <summary>Whether the download of the planet has advanced, and only needs more time.</summary>
+    internal bool IsProgress { get; init; }
+
     /// <summary>What the failure of a login or a ticket request means to the player.</summary>
     internal ProblemReason Reason => (Failure, Status) switch
     {
         _ when IsOtherGame => ProblemReason.OtherGame,
+        _ when NeedsUpdate => ProblemReason.UpdateNeeded,
         (GatewayFailure.Unreachable, _) => ProblemReason.GatewayUnreachable,
         (GatewayFailure.Unavailable or GatewayFailure.TooManyRequests, _) => ProblemReason.GatewayBusy,
         (_, HttpStatusCode.Unauthorized) => ProblemReason.WrongPassword,

@@ -25,11 +25,15 @@ internal sealed record IdentityAnswer(string Provider);
 
 internal sealed record TicketAnswer(
     string? Server, string? Host, int Port, string? Ticket, string? Secret, DateTimeOffset Expires, ulong Session, string? Player, RelayAnswer? Relay,
-    ushort? LiteNetLibPort);
+    ushort? LiteNetLibPort, PlanetAnswer? Planet = null);
+
+internal sealed record PlanetAnswer(string Id, ulong Seed, int Parts);
 
 internal sealed record RelayAnswer(string? Host, int Port, string? Pass);
 
-internal sealed record FriendsAnswer(string[]? Friends);
+internal sealed record FriendsAnswer(FriendAnswer[]? Details);
+
+internal sealed record FriendAnswer(string Name, string Player, bool? IsOnline);
 
 internal sealed record BlocksAnswer(string[]? Blocks);
 

@@ -19,4 +19,8 @@ internal interface IGatewayRequests
 }
 
 /// <summary>A ticket, where to present it (null if the host has no address), and the relay that it names.</summary>
-internal sealed record FoundServer(GameTicket Ticket, ServerPlace? Place, RelayEntrance? Relay);
+internal sealed record FoundServer(GameTicket Ticket, ServerPlace? Place, RelayEntrance? Relay)
+{
+    /// <summary>The game's own planet; null for the standard one.</summary>
+    public World.Planet? Planet { get; init; }
+}

@@ -89,7 +89,11 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
         ChangeCredentialsAsync(HttpMethod.Put, "password", oldPassword, newPassword, cancellation);
 
     /// <summary>Returns the names of the player's friends, who may use the player's structures.</summary>
-    public Task<IReadOnlyList<string>> GetFriendsAsync(CancellationToken cancellation = default) =>
+    public async Task<IReadOnlyList<string>> GetFriendsAsync(CancellationToken cancellation = default) =>
+        [.. (await GetFriendDetailsAsync(cancellation).ConfigureAwait(false)).Select(friend => friend.Name)];
+
+    /// <summary>Returns the player's friends with their ids, and who of them is online.</summary>
+    public Task<IReadOnlyList<Friend>> GetFriendDetailsAsync(CancellationToken cancellation = default) =>
         AskAsync(session => gateway.GetFriendsAsync(session, cancellation), cancellation);
 
     /// <summary>Adds a friend. Returns false if no other player has that name. More than 100 friends are <see cref="GatewayFailure.Refused"/>.</summary>
@@ -133,6 +137,9 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
 
     internal Task<GameAnswer> GetGameAsync(CancellationToken cancellation) =>
         AskAsync(session => gateway.GetGameAsync(session, cancellation), cancellation);
+
+    internal Task<World.Planet> GetPlanetAsync(PlanetAnswer planet, CancellationToken cancellation) => gateway.Planet.GetAsync(
+        planet, part => AskAsync(session => gateway.GetPlanetPartAsync(session, planet.Id, part, cancellation), cancellation), cancellation);
 
     internal Task<GameTicket> RequestTicketAsync(TicketRequest wanted, CancellationToken cancellation = default) =>
         AskAsync(session => gateway.RequestTicketAsync(session, wanted, cancellation), cancellation);

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Meshing;
+using PlanetarySurvival.World.Terrain;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Client.Meshes;
@@ -12,12 +13,12 @@ namespace PlanetarySurvival.Client.Meshes;
 /// <param name="hasFarCaves">Whether meshes above level 0 have caves. They can be half of all triangles, and few show.</param>
 internal sealed class CubeMesher(Planet planet, bool hasFarCaves = true)
 {
-    // Overhangs and cave mouths deviate from the approximate surface.
-    private const int RoughnessMetres = 8;
+    private const int CaveMouthMetres = 8;
     private const int SkirtUnits = 2 * ChunkId.VoxelUnits;
 
     private readonly VoxelField _field = new(planet, chunksMax: 128) { TakesAllDeltas = true };
     private readonly ChunkMesher _mesher = new();
+    private readonly BoxBounds _bounds = new();
     private readonly byte[] _delta = new byte[ChunkDelta.DeltaBytesMax];
     private readonly HashSet<(int From, int To)> _openEdges = [];
     private MeshVertex[] _vertices = [];
@@ -75,19 +76,16 @@ internal sealed class CubeMesher(Planet planet, bool hasFarCaves = true)
         }
     }
 
-    // A coarse cube samples 34³ single voxels, so 5³ approximate heights first exclude the sky and the deep underground with its caves.
+    // A coarse cube samples 34³ single voxels, so bounds first exclude the sky and the deep underground with its caves.
     private bool IsNearSurface(Cube cube)
     {
-        var (step, lowest, highest) = (cube.EdgeMetres / 4f, double.MaxValue, double.MinValue);
-        for (var i = 0; i < 125; i++)
-        {
-            var place = WorldPosition.From(cube.Origin, new Vector3(i % 5, i / 5 % 5, i / 25) * step);
-            var height = place.MetresFromCentre - planet.SurfaceRoughly(place).MetresFromCentre;
-            (lowest, highest) = (Math.Min(lowest, height), Math.Max(highest, height));
-        }
+        var (tape, edge) = (planet.Voxels.Tape, ChunkId.EdgeVoxels << cube.Level);
+        _bounds.Find(tape, (cube.X * edge, cube.Y * edge, cube.Z * edge), edge / BoxBounds.Across, BoxBounds.Across, Output.Depth);
 
-        var margin = step / 2 + RoughnessMetres;
-        return lowest < margin && highest > -margin;
+        // A mesh also has the faces up to one sample beyond its cube.
+        var sampleMetres = (float)(ChunkId.VoxelMetres * (2 << cube.Level));
+        var far = _bounds.AtMost(tape[Output.Depth], -sampleMetres) | _bounds.AtLeast(tape[Output.Depth], sampleMetres + CaveMouthMetres);
+        return far != _bounds.All;
     }
 
     private void FindOpenEdges(ReadOnlySpan<int> indices)

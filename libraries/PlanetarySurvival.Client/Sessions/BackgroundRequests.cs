@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Players;
 
@@ -6,6 +7,8 @@ namespace PlanetarySurvival.Client.Sessions;
 /// <summary>Runs a client's gateway requests on the thread pool.</summary>
 internal sealed class BackgroundRequests(PlayerLogin login, GameClientOptions options) : IGatewayRequests
 {
+    private static readonly TimeSpan TicketWaitMax = TimeSpan.FromSeconds(2);
+
     private readonly Guid _client = Guid.NewGuid();
 
     public string PlayerName => login.Name;
@@ -28,7 +31,19 @@ internal sealed class BackgroundRequests(PlayerLogin login, GameClientOptions op
             throw new GatewayException(GatewayFailure.Refused, difference) { IsOtherGame = true };
 
         var ticket = await login.RequestTicketAsync(wanted, cancellation).ConfigureAwait(false);
+        var issued = Stopwatch.GetTimestamp();
+        var planet = ticket.Planet is { } own ? await login.GetPlanetAsync(own, cancellation).ConfigureAwait(false) : null;
+
+        // A ticket expires within seconds.
+        if (planet is not null && Stopwatch.GetElapsedTime(issued) > TicketWaitMax)
+            return await FindAsync(wanted with { Resume = ticket.Session }, cancellation).ConfigureAwait(false);
+
         await warmUp.ConfigureAwait(false);
+        return await LocateAsync(ticket, cancellation).ConfigureAwait(false) with { Planet = planet };
+    }
+
+    private async Task<FoundServer> LocateAsync(GameTicket ticket, CancellationToken cancellation)
+    {
         var port = options.Transport == GameTransport.LiteNetLib ? ticket.LiteNetLibPort : ticket.Port;
         if (port == 0)
         {

@@ -43,6 +43,9 @@ internal sealed class Session : IDisposable
     /// <summary>Whose session it is; nobody before the first ticket.</summary>
     public PlayerId Player { get; private set; }
 
+    /// <summary>The planet of the last ticket; null for the standard one.</summary>
+    public World.Planet? OwnPlanet { get; private set; }
+
     /// <summary>The newest authority over the player that the client has followed.</summary>
     public Authority Authority { get; set; }
 
@@ -266,6 +269,7 @@ internal sealed class Session : IDisposable
         }
         else if (_candidate is null && _search.Poll(_now) is { } found)
         {
+            OwnPlanet = found.Planet;
             Enter(found.Ticket, found.Place!, found.Relay);
         }
         else if (_search.Problem.Reason != ProblemReason.None)

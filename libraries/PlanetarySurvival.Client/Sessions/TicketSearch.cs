@@ -125,6 +125,9 @@ internal sealed class TicketSearch(IGatewayRequests gateway, GameClientOptions o
         }
         else if (request.Exception?.InnerException is GatewayException failure)
         {
+            if (failure.IsProgress)
+                _begunAt = now;
+
             // While no gateway runs, some ingress controllers answer 404 for the address that has worked before.
             Hopeless = !failure.Transient && !(_isReconnect && failure.Status == HttpStatusCode.NotFound);
             Retry(new ClientProblem(failure.Reason, failure.Message), now, failure.RetryAfter);

@@ -3,7 +3,7 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Players;
 
-/// <summary>The terrain materials, which are the first <see cref="Item"/> numbers. The values are stored and sent, so new ones are only appended.</summary>
+/// <summary>The terrain materials, which are the first <see cref="Item"/> numbers. A game's own have the values 8 to 15.</summary>
 public enum Material : byte
 {
     /// <summary>Loose stone, found everywhere.</summary>
@@ -43,7 +43,7 @@ public enum Material : byte
 [InlineArray(ItemCount)]
 public struct Inventory : IEquatable<Inventory>
 {
-    /// <summary>The number of terrain materials. They are the first items.</summary>
+    /// <summary>The number of standard terrain materials. They are the first items, and a game's own follow them.</summary>
     public const int MaterialCount = 8;
 
     /// <summary>The maximum number of item types.</summary>

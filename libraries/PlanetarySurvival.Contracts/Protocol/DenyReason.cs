@@ -8,7 +8,7 @@ public enum DenyReason : byte
 
     /// <summary>
     /// The client's version is outside the server's <see cref="ProtocolLimits.VersionMin"/> to <see cref="ProtocolLimits.Version"/>, or the server requires a
-    /// game that the client lacks.
+    /// game or a planet that the client lacks.
     /// </summary>
     Version = 1,
 

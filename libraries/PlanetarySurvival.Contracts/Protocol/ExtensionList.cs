@@ -29,6 +29,9 @@ public enum ProtocolExtensions : uint
 
     /// <summary>The server accepts the actions of two hands in consecutive inputs.</summary>
     TwoHands = 32,
+
+    /// <summary>The server sends <see cref="Protocol.ServerTime"/>.</summary>
+    ServerTime = 64,
 }
 
 /// <summary>
@@ -41,7 +44,7 @@ public enum ProtocolExtensions : uint
 /// offset  size  field
 ///      0     1  Kind        9, or 26 for the answer
 ///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks; bit 3: far tier;
-///                           bit 4: teleports; bit 5: two hands
+///                           bit 4: teleports; bit 5: two hands; bit 6: server time
 /// </code></remarks>
 public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Extensions)
 {
@@ -51,7 +54,7 @@ public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Ex
     /// <summary>All that this build knows.</summary>
     internal const ProtocolExtensions Known =
         ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks | ProtocolExtensions.FarTier |
-        ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands;
+        ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands | ProtocolExtensions.ServerTime;
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)

@@ -44,6 +44,9 @@ public enum MessageKind : byte
     /// <summary><see cref="Protocol.PlayerReport"/>, reliable.</summary>
     PlayerReport = 12,
 
+    /// <summary><see cref="Protocol.PlanetHello"/>, reliable.</summary>
+    PlanetHello = 13,
+
     /// <summary><see cref="Snapshots.Snapshot"/>, unreliable.</summary>
     Snapshot = 16,
 
@@ -85,4 +88,7 @@ public enum MessageKind : byte
 
     /// <summary><see cref="Protocol.ReportAnswer"/>, reliable. Sent only in answer to a <see cref="PlayerReport"/>.</summary>
     ReportAnswer = 29,
+
+    /// <summary><see cref="Protocol.ServerTime"/>, reliable. Sent only with <see cref="ProtocolExtensions.ServerTime"/>.</summary>
+    ServerTime = 30,
 }

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.Native.Hashes;
 
@@ -22,6 +23,23 @@ internal static class TerrainBits
             output.WriteLine($"voxels {seed} {radius} {Voxels(planet)}");
             output.WriteLine($"surface {seed} {radius} {Surfaces(planet)}");
         }
+
+        var declared = Declared();
+        output.WriteLine($"declared {declared.Fingerprint:x16} {Chunks(declared)}");
+        output.WriteLine($"declared voxels {Voxels(declared)}");
+    }
+
+    // It has every operation, and the standard planet's formulas, so its fingerprint shows if a stored design would change.
+    private static Planet Declared()
+    {
+        var planet = new PlanetBuilder(radiusMetres: 2000);
+        var pixels = Enumerable.Range(0, 33 * 17).Select(i => (ushort)(i * i * 37)).ToArray();
+        planet.AddHeightMap(new HeightMap(33, 17, pixels), planet.At(100, -50), widthMetres: 3500, blackMetres: -20, whiteMetres: 70);
+        planet.Height += (Formula.X * 0.02).Wrap() * 3 + Formula.Noise(100, 200).Sqrt() / (Formula.Z.Abs() * 0.001 + 0.2);
+        planet.AddRock(Shape.Sphere(planet.At(10, 10, 30), 12));
+        planet.AddCave(Shape.Capsule(planet.At(-40, 0, 5), planet.At(40, 9, 40), 6));
+        planet.AddMaterial((Material)15, Formula.Y < 0 | Shape.Box(planet.At(0, 0, 20), 9, 50, 20) < 0);
+        return new Planet(seed: 5, planet);
     }
 
     private static string Chunks(Planet planet)
@@ -33,7 +51,6 @@ internal static class TerrainBits
             planet.Generate(chunk, density, material);
             hash.AddAll<sbyte>(density);
             hash.AddAll<byte>(material);
-            hash.Add(planet.Classify(chunk));
         }
 
         return hash.ToString();
@@ -64,7 +81,6 @@ internal static class TerrainBits
             hash.Add(place);
             var origin = RegionId.At(place).Origin;
             hash.Add(planet.Density(origin, place.RelativeTo(origin) + new System.Numerics.Vector3(0.3f, -0.7f, 0.9f)));
-            hash.Add(planet.MaterialAt(place));
         }
 
         for (ulong player = 1; player <= 50; player++)

@@ -4,11 +4,11 @@ import { showCrowd } from './crowd.js';
 import { look } from './hooks.js';
 import { BALL, BOX, DARK, GREY, LIMB, WHITE, part, place, stretch, suitOf } from './shapes.js';
 import { horizon, scene } from './stage.js';
-import { MATERIALS } from './terrain.js';
+import { colourOfMaterial } from './terrain.js';
 
 const NAME_METRES = 40;
 
-export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
+export const colourOfItem = item => colourOfMaterial(item) ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
 const colourOfType = name => `hsl(${[...name].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)) % 360, 0)}, 55%, 55%)`;
 
 export function createHand() {

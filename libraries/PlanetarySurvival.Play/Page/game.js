@@ -18,7 +18,7 @@ import { showRules, takeGame } from './rules.js';
 import { updateSky } from './sky.js';
 import { camera, renderer, rig, scene, shared, standAt } from './stage.js';
 import { lookInside, showStructure, takeResult } from './structure.js';
-import { addMesh, clearMeshes, removeMesh, shiftMeshes } from './terrain.js';
+import { addMesh, clearMeshes, removeMesh, shiftMeshes, takeColours } from './terrain.js';
 
 const [JUMP, RUN, JETPACK] = [1, 2, 8];
 const Z = new THREE.Vector3(0, 0, 1);
@@ -43,6 +43,7 @@ receive({
   },
   content: message => {
     content = message;
+    takeColours(content.colours);
     showFigures({ others: [], bodies: [] }, content);
   },
   frame: message => (frame = message),

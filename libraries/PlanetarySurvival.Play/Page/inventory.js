@@ -30,7 +30,7 @@ export function showInventory({ inventory, experience, learned }, content) {
   const action = (kind, number, isPossible) => button(kind, () => send('action', { kind, number }), isPossible);
   $('crafting').replaceChildren(
     heading(`Technologies (${experience} experience)`),
-    ...content.technologies.filter(({ number }) => !learned.includes(number))
+    ...content.technologies.filter(({ number, isTaught }) => !isTaught && !learned.includes(number))
       .map(({ name, number, experience: cost }) => row(name, `${cost} experience`, action('Learn', number, experience >= cost))),
     heading('Recipes'),
     ...content.recipes.filter(({ needs }) => needs === null || learned.includes(needs))

@@ -17,7 +17,12 @@ export const perform = (name, at, fields, label) => send('game', { name, target:
 
 export function showRules(world, nameOfTarget) {
   target = world.target;
-  const lists = [['You', world.components], [target && `${nameOfTarget} (${target.text})`, target?.components]].filter(([title]) => title);
+  const fields = Object.entries(world.fields).map(([name, value]) => [name, +value.toPrecision(3)]);
+  const lists = [
+    [fields.length > 0 && 'Planet', { Here: Object.fromEntries(fields) }],
+    ['You', world.components],
+    [target && `${nameOfTarget} (${target.text})`, target?.components],
+  ].filter(([title]) => title);
   const state = JSON.stringify(lists);
   if (state !== listed && !$('components').hidden) {
     listed = state;

@@ -54,7 +54,8 @@ horizon.add(sea);
 
 export function updateSky() {
   const [centre, water] = [shared.centre.value, shared.water.value];
-  if (sea.geometry.parameters?.radius !== water) {
+  sea.visible = water > 0;
+  if (sea.visible && sea.geometry.parameters?.radius !== water) {
     sea.geometry.dispose();
     sea.geometry = new THREE.SphereGeometry(water, 48, 64, 0, 2 * Math.PI, 0, distances.viewMetres / water);
   }

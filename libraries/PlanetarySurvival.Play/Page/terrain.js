@@ -5,10 +5,13 @@ import { grassGlsl, plantGrass } from './grass.js';
 import { isLow } from './quality.js';
 import { scene, shared, sharedGlsl } from './stage.js';
 
-// Linear colours of stone, sand, soil, iron, coal, copper, ice and titanium.
-export const MATERIALS = [
-  [0.23, 0.21, 0.19], [0.42, 0.31, 0.16], [0.17, 0.1, 0.055], [0.33, 0.16, 0.09], [0.05, 0.05, 0.055], [0.14, 0.3, 0.24], [0.68, 0.73, 0.8], [0.4, 0.43, 0.5],
-].map(rgb => new THREE.Color(...rgb));
+const palette = Array.from({ length: 16 }, () => new THREE.Color('grey'));
+
+export const colourOfMaterial = number => palette[number]?.getStyle();
+
+export function takeColours(colours) {
+  for (const [number, colour] of Object.entries(colours)) palette[number].setHex(colour);
+}
 
 const HEADER_BYTES = 24;
 const VERTEX_BYTES = 12;
@@ -19,8 +22,8 @@ scene.add(ground);
 const material = new THREE.MeshLambertMaterial({ shadowSide: THREE.BackSide });
 material.onBeforeCompile = shader => {
   const varyings = 'varying vec3 place, outward, bare; varying float fertile;';
-  Object.assign(shader.uniforms, shared, borderUniforms, { palette: { value: MATERIALS } });
-  shader.vertexShader = `${varyings} attribute vec2 kind; uniform vec3 palette[8];\n${shader.vertexShader}`.replace('#include <fog_vertex>', `
+  Object.assign(shader.uniforms, shared, borderUniforms, { palette: { value: palette } });
+  shader.vertexShader = `${varyings} attribute vec2 kind; uniform vec3 palette[16];\n${shader.vertexShader}`.replace('#include <fog_vertex>', `
     #include <fog_vertex>
     place = (modelMatrix * vec4(position, 1)).xyz;
     outward = mat3(modelMatrix) * normal;

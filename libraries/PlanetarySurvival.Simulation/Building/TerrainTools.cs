@@ -11,6 +11,7 @@ namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>Digs and fills: of a ball, the part that lies in one region of ours.</summary>
 internal sealed class TerrainTools(
+    TickContext context,
     OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, TerrainUpdates updates, GhostExchange ghosts,
     KnownStructures structures)
 {
@@ -37,12 +38,12 @@ internal sealed class TerrainTools(
             return ActionRefusal.Blocked;
         if (!region.Paging.TryUse(ball.From))
             return ActionRefusal.TooSoon;
-        if (!TerrainEdits.WouldDig(terrain.Field, ball, FullStrength, region.Id))
+        if (!TerrainEdits.WouldDig(terrain.Field, ball, FullStrength, region.Id, context.Content))
             return ActionRefusal.Nothing;
 
         _changes.Clear();
         var before = gained.Total;
-        var outcome = TerrainEdits.Dig(terrain.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes);
+        var outcome = TerrainEdits.Dig(terrain.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes, content: context.Content);
         unearned = _fills.Take(ball.From, gained.Total - before);
         return Finish(region, ball, outcome);
     }

@@ -48,7 +48,9 @@ internal sealed class OpenGround(TickContext context, OwnedRegions regions, Terr
                 return floor.DistanceMetres(surface) < 0.1 ? surface : floor;
         }
 
-        return Above(Floor(wanted, SkyMetres, RockMetresMax) ?? Vertical.Above(wanted, context.Planet.WaterMetres - wanted.MetresFromCentre));
+        return Above(Floor(wanted, SkyMetres, RockMetresMax) ?? (context.Planet.HasSea
+            ? Vertical.Above(wanted, context.Planet.WaterMetres - wanted.MetresFromCentre)
+            : context.Planet.Surface(wanted)));
     }
 
     /// <summary>The nearest dry land that is found in this server's regions.</summary>

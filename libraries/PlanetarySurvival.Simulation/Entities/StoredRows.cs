@@ -22,6 +22,16 @@ internal static class StoredRows
     public static ParcelRecord? ParcelOf(EntitySave row) =>
         TryReadExtended(row) is { HasBody: false } entity ? BodilessFormat.Read(entity) as ParcelRecord : null;
 
+    /// <summary>The row of a parcel that no region has deposited.</summary>
+    public static EntitySave RowOf(Parcel parcel)
+    {
+        var entity = parcel.ToEntity();
+        var state = new byte[entity.SizeBound()];
+        var writer = new WireWriter(state);
+        entity.Write(ref writer);
+        return new EntitySave(parcel.Id.Value, state[..writer.Length], parcel.Cell);
+    }
+
     public static InvalidDataException Unreadable(ChunkId chunk) =>
         new(chunk.IsNone ? "A row of region_chunks has an invalid chunk id." : $"Row {(long)chunk.Packed} of region_chunks is malformed.");
 

@@ -125,7 +125,7 @@ internal sealed class ActionStage(
 
     private ActionRefusal Edit(Player player, in PlayerAction action, WorldPosition place)
     {
-        if (action.Item.Number >= Inventory.MaterialCount || !TerrainTools.TryBall(place, action.Size, out var ball))
+        if (context.Content.Find(action.Item) is not { Id.IsMaterial: true } || !TerrainTools.TryBall(place, action.Size, out var ball))
             return ActionRefusal.Impossible;
         if (Permits(player, action, place) is not ActionRefusal.None and var refusal)
             return refusal;
@@ -141,7 +141,7 @@ internal sealed class ActionStage(
         refusal = action.Kind == PlayerActionKind.Dig
             ? edits.Dig(player.Region, ball, ref amounts, out unearned)
             : edits.Fill(player.Region, ball, (Material)action.Item.Number, ref amounts);
-        for (var i = 0; i < Inventory.MaterialCount; i++)
+        for (var i = 0; i < Item.MaterialsMax; i++)
             player.Inventory[i] = (uint)amounts[i];
         if (action.Kind == PlayerActionKind.Dig)
             player.Progress = player.Progress.Gain(Lessons.Digging((ulong)(amounts.Total - before - unearned)));
@@ -323,7 +323,7 @@ internal sealed class ActionStage(
     private static MaterialAmounts Amounts(in Inventory inventory)
     {
         var amounts = new MaterialAmounts();
-        for (var i = 0; i < Inventory.MaterialCount; i++)
+        for (var i = 0; i < Item.MaterialsMax; i++)
             amounts[i] = inventory[i];
         return amounts;
     }
@@ -333,7 +333,7 @@ internal sealed class ActionStage(
     /// </summary>
     public static bool IsFull(in Inventory inventory)
     {
-        for (var i = 0; i < Inventory.MaterialCount; i++)
+        for (var i = 0; i < Item.MaterialsMax; i++)
         {
             if (inventory[i] > CarriedMax)
                 return true;

@@ -205,7 +205,7 @@ internal sealed class RemoteActions(TickContext context, OwnedRegions regions, P
     private static Inventory Gained(in MaterialAmounts amounts)
     {
         var gained = new Inventory();
-        for (var i = 0; i < Inventory.MaterialCount; i++)
+        for (var i = 0; i < Item.MaterialsMax; i++)
             gained[i] = (uint)amounts[i];
         return gained;
     }
@@ -217,7 +217,7 @@ internal sealed class RemoteActions(TickContext context, OwnedRegions regions, P
         long unearned = 0)
     {
         var drops = 0;
-        for (var i = 0; i < Inventory.MaterialCount; i++)
+        for (var i = 0; i < Item.MaterialsMax; i++)
         {
             if (amounts[i] == 0)
                 continue;
@@ -247,7 +247,7 @@ internal sealed class RemoteActions(TickContext context, OwnedRegions regions, P
     }
 
     /// <summary>Whether there may be no room for an item drop of each material.</summary>
-    private static bool IsCrowded(OwnedRegion region) => region.Entities.RoomInTransit < Inventory.MaterialCount;
+    private static bool IsCrowded(OwnedRegion region) => region.Entities.RoomInTransit < Item.MaterialsMax;
 
     private void Answer(string to, PlayerId player, in ActionAnswer answer, int drops)
     {

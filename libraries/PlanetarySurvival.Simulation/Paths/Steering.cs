@@ -1,6 +1,7 @@
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Paths;
 using PlanetarySurvival.World.Space;
+using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.Simulation.Paths;
 
@@ -78,12 +79,12 @@ internal readonly struct Steering(Footing footing, Route route, uint tick)
     private void TakeOff(DoubleVector feet, ref BodyRecord body, ref Gait gait)
     {
         const double jump = Propulsion.JumpMetresPerSecond;
-        const double gravity = Propulsion.GravityMetresPerSecondSquared;
+        var gravity = footing.Gravity;
 
         var rise = Math.Max(0, route.Waypoint.Feet.Length - feet.Length);
         var seconds = (jump + Math.Sqrt(Math.Max(0, jump * jump - 2 * gravity * rise))) / gravity;
         var way = Footing.Level(feet, route.Waypoint.Feet);
-        route.JumpMetresPerSecond = Math.Clamp(way.Length / seconds, 1, Propulsion.RunMetresPerSecond);
+        route.JumpMetresPerSecond = Math.Clamp(way.Length / seconds, Math.Min(1, gravity / StandardPlanet.Gravity), Propulsion.RunMetresPerSecond);
         body = body with { Velocity = (way.NormalizedOr(default) * route.JumpMetresPerSecond.Value).ToSingle() };
         gait = gait with { Jumps = true };
     }

@@ -17,6 +17,9 @@ internal sealed class ClientFeed
     /// <summary>The tick from which its status is looked at again.</summary>
     public uint StatusTick { get; set; }
 
+    /// <summary>The tick from which it is sent the world's time again.</summary>
+    public uint TimeTick { get; set; }
+
     /// <summary>The ticks since its last status in which its link has limited its snapshots.</summary>
     public uint LimitedTicks { get; set; }
 

@@ -77,6 +77,15 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
             client.Feed.LimitedTicks += (uint)ticks;
         if (context.Tick >= client.Feed.StatusTick && (client.Extensions & ProtocolExtensions.ServerStatus) > 0)
             SendStatus(client);
+        if (context.Tick >= client.Feed.TimeTick && (client.Extensions & ProtocolExtensions.ServerTime) > 0)
+            SendTime(client);
+    }
+
+    private void SendTime(Client client)
+    {
+        var length = new ServerTime(context.Date.ToUnixTimeMilliseconds()).Write(context.Output.Reserve(ServerTime.Size));
+        context.Output.CommitClient(client.Connection, length, Delivery.Reliable);
+        client.Feed.TimeTick = context.Tick + 10 * ProtocolLimits.TickRate;
     }
 
     private int IntervalOf(Client client) => client.Feed.IsInCrowd ? Math.Max(context.SnapshotInterval, 2) : context.SnapshotInterval;

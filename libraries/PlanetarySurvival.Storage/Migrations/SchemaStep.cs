@@ -24,6 +24,9 @@ public sealed record SchemaStep(string Program, int Number)
 
     public static readonly SchemaStep Parcels = new("GameServer", 24);
 
+    /// <summary><c>planet_parts</c> and <c>posts</c>.</summary>
+    public static readonly SchemaStep Planets = new("GameServer", 25);
+
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

@@ -6,6 +6,13 @@ public sealed class PlayerListSql
     public static readonly PlayerListSql Friends = new("friends", "friend");
     public static readonly PlayerListSql Blocks = new("blocks", "blocked");
 
+    /// <summary>The friends of player $1: name, id, and whether that one has the player as a friend too.</summary>
+    public const string FriendDetails =
+        """
+        SELECT name, friend, EXISTS (SELECT 1 FROM friends AS back WHERE back.player = own.friend AND back.friend = own.player)
+        FROM friends AS own JOIN accounts ON accounts.player = friend WHERE own.player = $1 ORDER BY name_key
+        """;
+
     private PlayerListSql(string table, string other)
     {
         OfPlayers = $"SELECT player, {other} FROM {table} WHERE player = ANY($1)";

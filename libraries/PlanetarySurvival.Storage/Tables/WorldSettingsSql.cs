@@ -1,14 +1,22 @@
 namespace PlanetarySurvival.Storage;
 
-/// <summary>The statements on <c>world_settings</c>, <c>world_content</c>, <c>game_builds</c> and <c>server_games</c>.</summary>
+/// <summary>The statements on <c>world_settings</c>, <c>planet_parts</c>, <c>world_content</c>, <c>game_builds</c> and <c>server_games</c>.</summary>
 public static class WorldSettingsSql
 {
-    public const string Read = "SELECT seed, radius_metres, generator_version, format_version FROM world_settings";
+    public const string Read = "SELECT seed, radius_metres, generator_version, format_version, planet_fingerprint FROM world_settings";
 
     /// <summary>
     /// The version of the stored format. A game server raises a world to it at its first start, and earlier releases then refuse the world.
     /// </summary>
     public const int FormatVersion = 3;
+
+    public const string Planet = "SELECT seed, planet_fingerprint, (SELECT count(*) FROM planet_parts) FROM world_settings";
+
+    public const string SetPlanet = "UPDATE world_settings SET planet_fingerprint = $1";
+
+    public const string AddPlanetPart = "INSERT INTO planet_parts (part, bytes) VALUES ($1, $2)";
+
+    public const string PlanetPart = "SELECT bytes FROM planet_parts WHERE part = $1";
 
     public const string Format = "SELECT format_version FROM world_settings";
 

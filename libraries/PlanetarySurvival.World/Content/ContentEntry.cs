@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 
 namespace PlanetarySurvival.World.Content;
@@ -56,6 +57,19 @@ internal sealed class ContentEntry
     public uint OptionalNumber(string field, uint min, uint max) => _fields.ContainsKey(field) ? Number(field, min, max) : 0;
 
     public string Word(string field) => Text(field, Take(field));
+
+    /// <summary>False if it is missing.</summary>
+    public bool Flag(string field) => _fields.ContainsKey(field) && Take(field).ValueKind switch
+    {
+        JsonValueKind.True => true,
+        JsonValueKind.False => false,
+        _ => throw Wrong($"must have true or false in '{field}'", field),
+    };
+
+    public uint Colour(string field) =>
+        Word(field).Trim().TrimStart('#') is { Length: 6 } digits && uint.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var colour)
+            ? colour
+            : throw Wrong($"must have a colour such as \"#c8a165\" in '{field}'", field);
 
     public string? OptionalName(string field) => _fields.ContainsKey(field) ? Word(field) : null;
 

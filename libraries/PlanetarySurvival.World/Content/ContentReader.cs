@@ -1,7 +1,6 @@
 using System.Text.Json;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.World.Bodies;
-using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.World.Content;
@@ -133,9 +132,12 @@ internal sealed class ContentReader(GameContent? basis, string file)
 
     private ItemKind ReadItem(ContentEntry entry)
     {
-        var id = new ItemId((ushort)entry.Number("number", basis is null ? 0u : ItemId.BagMin, ushort.MaxValue));
-        if (id.Number is >= Inventory.ItemCount and < ItemId.BagMin)
-            throw entry.Wrong($"has {id} as 'number': expected 0 to {Inventory.ItemCount - 1}, or {ItemId.BagMin} to {ushort.MaxValue}");
+        var id = new ItemId((ushort)entry.Number("number", 0, ushort.MaxValue));
+        if (id.Number >= (basis is null ? Inventory.ItemCount : Item.MaterialsMax) && !id.IsInBag)
+        {
+            var low = basis is null ? $"0 to {Inventory.ItemCount - 1}" : $"{Inventory.MaterialCount} to {Item.MaterialsMax - 1} for a material";
+            throw entry.Wrong($"has {id} as 'number': expected {low}, or {ItemId.BagMin} to {ushort.MaxValue}", "number");
+        }
 
         var stack = entry.Number("stack", 1, StackMax);
         var (grams, materials) = id.IsMaterial || (id.IsInBag && entry.Has("grams") && !entry.Has("of"))
@@ -143,10 +145,17 @@ internal sealed class ContentReader(GameContent? basis, string file)
             : ReadComposition(entry);
         if (id.IsMaterial)
             materials[id.Number] = 1;
-        return new ItemKind(Goods.Of(id, 0).Item, entry.Name, grams, stack, materials) { BagItem = id.IsInBag ? id : (ItemId?)null };
+        var kind = new ItemKind(Goods.Of(id, 0).Item, entry.Name, grams, stack, materials) { BagItem = id.IsInBag ? id : (ItemId?)null };
+        return !id.IsMaterial ? kind : kind with
+        {
+            Hardness = entry.Has("hardness") ? (int)entry.Number("hardness", 1, byte.MaxValue) : Standard().Hardness,
+            Colour = entry.Has("colour") ? entry.Colour("colour") : Standard().Colour,
+        };
+
+        ItemKind Standard() => GameContent.Standard.FindItem(id) ?? GameContent.Standard.FindItem(Material.Stone)!;
     }
 
-    // The weight follows from the materials, so that crafting makes nobody lighter or heavier.
+    // The weight follows from the materials.
     private (uint Grams, Inventory Materials) ReadComposition(ContentEntry entry)
     {
         var (grams, materials) = (0u, new Inventory());
@@ -168,23 +177,15 @@ internal sealed class ContentReader(GameContent? basis, string file)
         var needs = 0UL;
         foreach (var name in entry.Names("needs"))
             needs |= 1UL << Find(_technologies, entry, "previously defined technology", name).Number;
-        return new Technology(
-            (int)entry.Number("number", 0, Progress.TechnologiesMax - 1), entry.Name, entry.Number("experience", 0, ExperienceMax), needs);
+        var number = (int)entry.Number("number", 0, Progress.TechnologiesMax - 1);
+        return entry.Flag("taught")
+            ? new Technology(number, entry.Name, Experience: 0, needs) { IsTaught = true }
+            : new Technology(number, entry.Name, entry.Number("experience", 0, ExperienceMax), needs);
     }
 
     private Recipe ReadRecipe(ContentEntry entry)
     {
         var (inputs, outputs) = (ReadAmounts(entry, "takes"), ReadAmounts(entry, "gives"));
-        for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
-        {
-            var (had, has) = (Units(inputs, i), Units(outputs, i));
-            if (had != has)
-            {
-                var material = _items.Values.First(kind => kind.Item.Number == i);
-                throw entry.Wrong($"does not conserve {material.Name}: its inputs contain {had} units and its outputs {has}");
-            }
-        }
-
         var (takes, gives) = (StockOf(inputs), StockOf(outputs));
         var technology = entry.OptionalName("technology") is { } name ? Find(_technologies, entry, "technology", name) : null;
         var number = (int)entry.Number("number", 0, ushort.MaxValue);
@@ -193,8 +194,6 @@ internal sealed class ContentReader(GameContent? basis, string file)
             TakesBag = takes.Bag,
             GivesBag = gives.Bag,
         };
-
-        static long Units((ItemKind Kind, uint Units)[] items, int material) => items.Sum(item => (long)item.Kind.Materials[material] * item.Units);
     }
 
     private StructureKind ReadStructure(ContentEntry entry)

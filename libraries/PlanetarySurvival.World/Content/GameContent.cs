@@ -10,6 +10,7 @@ public sealed class GameContent
     private readonly Technology?[] _technologies = new Technology?[Progress.TechnologiesMax];
     private readonly Dictionary<ItemId, ItemKind> _bagItems;
     private readonly Dictionary<string, ItemKind> _itemsByName;
+    private readonly Dictionary<string, Technology> _technologiesByName;
     private readonly Dictionary<ulong, Recipe> _recipes;
     private readonly Dictionary<ulong, StructureKind> _structures;
 
@@ -24,6 +25,7 @@ public sealed class GameContent
         _itemsByName = items.ToDictionary(item => item.Name, StringComparer.Ordinal);
         foreach (var technology in technologies)
             _technologies[technology.Number] = technology;
+        _technologiesByName = technologies.ToDictionary(technology => technology.Name, StringComparer.Ordinal);
         _recipes = recipes.ToDictionary(recipe => (ulong)recipe.Number);
         _structures = structures.ToDictionary(kind => (ulong)kind.Item.Number);
     }
@@ -64,14 +66,15 @@ public sealed class GameContent
     ];
 
     /// <summary>
-    /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range, duplicates, cyclic
-    /// technology prerequisites, and recipes that do not conserve materials.
+    /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range, duplicates, and
+    /// cyclic technology prerequisites.
     /// </summary>
     /// <param name="json">JSON in the format of <c>Content/items.json</c>. Comments and trailing commas are allowed.</param>
     public static GameContent Parse(string json) => ContentReader.Read(json, basis: null);
 
     /// <summary>
-    /// Returns this content with further entries, which may refer to the present ones. New items have numbers from 256 on. Throws like <see cref="Parse"/>.
+    /// Returns this content with further entries, which may refer to the present ones. New materials have the numbers 8 to 15, and
+    /// other items those from 256 on. Throws like <see cref="Parse"/>.
     /// </summary>
     /// <param name="json">In the format of <see cref="Parse"/>, but every section is optional.</param>
     public GameContent Extend(string json) => ContentReader.Read(json, basis: this);
@@ -85,6 +88,12 @@ public sealed class GameContent
     /// <summary>Returns the item with exactly this name.</summary>
     /// <exception cref="KeyNotFoundException">There is none.</exception>
     public ItemKind ItemNamed(string name) => _itemsByName.GetValueOrDefault(name) ?? throw new KeyNotFoundException($"The content has no item '{name}'.");
+
+    /// <summary>Returns the terrain material with exactly this name.</summary>
+    /// <exception cref="KeyNotFoundException">There is none.</exception>
+    public Material MaterialNamed(string name) => _itemsByName.GetValueOrDefault(name) is { Id.IsMaterial: true } kind
+        ? (Material)kind.Id.Number
+        : throw new KeyNotFoundException($"The content has no material '{name}'. A game's materials are items with the numbers 8 to 15.");
 
     /// <summary>Returns the weight of items in grams, and the stacks that they fill, including partial ones. Unknown items count as nothing.</summary>
     public (ulong Grams, ulong Stacks) Measure(in Stock items)
@@ -106,7 +115,7 @@ public sealed class GameContent
     public bool IsOverloaded(in Stock items) =>
         Measure(items) is var (grams, stacks) && (grams > CarriedGramsMax || stacks > CarriedStacksMax || items.Bag.Entries.Length > Bag.TypesMax);
 
-    /// <summary>Returns the raw materials that items consist of. Crafting conserves them, so their sum shows lost or duplicated items.</summary>
+    /// <summary>Returns the raw materials that items consist of.</summary>
     public MaterialAmounts MaterialsOf(in Stock items)
     {
         var sum = new MaterialAmounts();
@@ -123,13 +132,18 @@ public sealed class GameContent
     /// <summary>Returns the technology with a number, or null.</summary>
     public Technology? FindTechnology(ulong number) => number < Progress.TechnologiesMax ? _technologies[number] : null;
 
+    /// <summary>Returns the technology with exactly this name.</summary>
+    /// <exception cref="KeyNotFoundException">There is none.</exception>
+    public Technology TechnologyNamed(string name) =>
+        _technologiesByName.GetValueOrDefault(name) ?? throw new KeyNotFoundException($"The content has no technology '{name}'.");
+
     /// <summary>Returns the recipe with a number, or null.</summary>
     public Recipe? FindRecipe(ulong number) => _recipes.GetValueOrDefault(number);
 
     /// <summary>Returns the structure type with a number, or null.</summary>
     public StructureKind? FindStructure(ulong number) => _structures.GetValueOrDefault(number);
 
-    /// <summary>Adds the raw materials that items consist of to a sum. Crafting conserves that sum, so checking it detects lost or duplicated items.</summary>
+    /// <summary>Adds the raw materials that items consist of to a sum.</summary>
     public void AddMaterials(ref MaterialAmounts sum, Item item, long units)
     {
         if (Find(item) is not { } kind)

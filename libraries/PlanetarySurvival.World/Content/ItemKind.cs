@@ -13,5 +13,11 @@ public sealed record ItemKind(Item Item, string Name, uint Grams, uint Stack, In
     /// <summary>The item's number, of any type.</summary>
     public ItemId Id => BagItem ?? Item;
 
+    /// <summary>Of a material, 1 to 255. A dig removes all stone (16) in its brush, and proportionally less of what is harder.</summary>
+    public int Hardness { get; init; }
+
+    /// <summary>Of a material, as 0xRRGGBB in sRGB.</summary>
+    public uint Colour { get; init; }
+
     internal ItemId? BagItem { get; init; }
 }

@@ -6,7 +6,7 @@ namespace PlanetarySurvival.World.Content;
 /// <param name="Number">The recipe number. It is sent, so numbers are only added.</param>
 /// <param name="Name">The display name.</param>
 /// <param name="Takes">The inputs.</param>
-/// <param name="Gives">The outputs, which consist of the same raw materials as the inputs.</param>
+/// <param name="Gives">The outputs.</param>
 /// <param name="Technology">The required technology; null if there is none.</param>
 /// <param name="Experience">The experience gained by crafting it once.</param>
 public sealed record Recipe(int Number, string Name, Inventory Takes, Inventory Gives, Technology? Technology, uint Experience)

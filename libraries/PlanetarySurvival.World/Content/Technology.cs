@@ -5,4 +5,8 @@ namespace PlanetarySurvival.World.Content;
 /// <param name="Name">The display name.</param>
 /// <param name="Experience">The cost in experience.</param>
 /// <param name="Needs">The prerequisites: bit i for technology i.</param>
-public sealed record Technology(int Number, string Name, uint Experience, ulong Needs);
+public sealed record Technology(int Number, string Name, uint Experience, ulong Needs)
+{
+    /// <summary>Whether only a game's handler can unlock it. Players cannot learn it with experience.</summary>
+    public bool IsTaught { get; init; }
+}

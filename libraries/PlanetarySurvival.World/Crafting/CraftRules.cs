@@ -70,7 +70,7 @@ internal static class CraftRules
             return ActionRefusal.Impossible;
         if (progress.Knows(technology.Number))
             return ActionRefusal.Nothing;
-        if ((technology.Needs & ~progress.Technologies) != 0)
+        if (technology.IsTaught || (technology.Needs & ~progress.Technologies) != 0)
             return ActionRefusal.Unlearned;
         if (ExperienceLeft(content, progress) < technology.Experience)
             return ActionRefusal.Inexperienced;

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Edits;
@@ -26,11 +27,12 @@ internal static class TerrainEdits
     /// <summary>Removes terrain inside a brush.</summary>
     /// <param name="field">The terrain to edit.</param>
     /// <param name="brush">The shape of the edit.</param>
-    /// <param name="strength">0 has no effect; 255 removes stone and softer materials in one dig (<see cref="Hardness"/>).</param>
+    /// <param name="strength">0 has no effect; 255 removes stone and softer materials in one dig (<see cref="ItemKind.Hardness"/>).</param>
     /// <param name="gained">Increased by the materials removed.</param>
     /// <param name="changed">Receives the changed chunks; room for <see cref="TerrainBrush.ChunksMax"/> is always enough.</param>
     /// <param name="part">Restricts the edit to this region; by default it is unrestricted.</param>
     /// <param name="changes">Receives the encoded changes for replication.</param>
+    /// <param name="content">Has the materials' hardness; by default the standard content.</param>
     public static EditOutcome Dig(
         VoxelField field,
         in TerrainBrush brush,
@@ -38,8 +40,9 @@ internal static class TerrainEdits
         ref MaterialAmounts gained,
         Span<ChunkId> changed = default,
         RegionId part = default,
-        TerrainChanges? changes = null) =>
-        Apply(new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], changes), brush, changed, part);
+        TerrainChanges? changes = null,
+        GameContent? content = null) =>
+        Apply(new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], changes, content), brush, changed, part);
 
     /// <summary>Adds terrain inside a brush.</summary>
     /// <param name="field">The terrain to edit.</param>
@@ -74,10 +77,10 @@ internal static class TerrainEdits
     /// <summary>
     /// Whether <see cref="Dig"/> would yield any material. One that yields none may still change densities near the brush. This call changes nothing.
     /// </summary>
-    public static bool WouldDig(VoxelField field, in TerrainBrush brush, byte strength, RegionId part = default)
+    public static bool WouldDig(VoxelField field, in TerrainBrush brush, byte strength, RegionId part = default, GameContent? content = null)
     {
         var gained = default(MaterialAmounts);
-        return WouldMoveMaterial(new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], null), brush, part);
+        return WouldMoveMaterial(new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], null, content), brush, part);
     }
 
     /// <summary>

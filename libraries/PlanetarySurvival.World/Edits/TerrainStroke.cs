@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Terrain;
 using PlanetarySurvival.World.Voxels;
 
@@ -8,6 +9,9 @@ namespace PlanetarySurvival.World.Edits;
 /// <summary>One dig or fill on its way through the chunks that it reaches.</summary>
 internal ref struct TerrainStroke
 {
+    // A dig at full strength removes all of what is no harder.
+    private const int StoneHardness = 16;
+
     private readonly VoxelField _field;
     private readonly BrushDistance _distance;
     private readonly (int X, int Y, int Z) _low;
@@ -15,6 +19,7 @@ internal ref struct TerrainStroke
     private readonly byte _strength;
     private readonly byte _material;
     private readonly bool _digs;
+    private readonly GameContent _content;
     private readonly ref MaterialAmounts _amounts;
     private readonly ReadOnlySpan<BrushDistance> _spared;
     private readonly TerrainChanges? _changes;
@@ -39,8 +44,10 @@ internal ref struct TerrainStroke
         bool digs,
         ref MaterialAmounts amounts,
         ReadOnlySpan<BrushDistance> spared,
-        TerrainChanges? changes)
+        TerrainChanges? changes,
+        GameContent? content = null)
     {
+        _content = content ?? GameContent.Standard;
         (_field, _strength, _material, _digs) = (field, strength, (byte)material, digs);
         _amounts = ref amounts;
         _spared = spared;
@@ -126,7 +133,8 @@ internal ref struct TerrainStroke
     private void Dig(int x, int y, int z, int index, int density, int target)
     {
         var material = MaterialOf(x, y, z, index);
-        var dug = Math.Max(target, density - Hardness.DropMax((Material)material, _strength));
+        var hardness = _content.Find((Material)material)?.Hardness ?? StoneHardness;
+        var dug = Math.Max(target, density - _strength * StoneHardness / hardness);
         if (dug >= density)
             return;
 

@@ -27,7 +27,7 @@ internal static class GatherLoose
             return;
 
         var material = (int)UnderFeet(DoubleVector.From(origin) + DoubleVector.From(body.Position), field);
-        if (material < Inventory.MaterialCount && !content.IsOverloaded(new Stock(inventory, bag)))
+        if (!content.IsOverloaded(new Stock(inventory, bag)))
         {
             inventory[material]++;
             progress = progress.Gain(Lessons.Gathering);

@@ -77,8 +77,8 @@ internal static class BodyMovement
 
         velocity = Propulsion.Bounded(
             walks ? Propulsion.OnGround(velocity, wish, jumps) :
-            swims ? Propulsion.InWater(velocity, wish, submerged, jumps, jets) :
-            Propulsion.InAir(velocity, wish, submerged, jets));
+            swims ? Propulsion.InWater(velocity, wish, field.Planet.Gravity, submerged, jumps, jets) :
+            Propulsion.InAir(velocity, wish, field.Planet.Gravity, submerged, jets));
         var stands = hasGround
             ? walks && !jumps ? Walk(solids, ref feet, ref velocity, wish) : Fly(solids, ref feet, ref velocity, wish.Up)
             : Drift(ref feet, velocity);

@@ -10,7 +10,6 @@ internal static class Propulsion
     public const double RunMetresPerSecond = 7;
     public const double SwimMetresPerSecond = 2.5;
     public const double JumpMetresPerSecond = 5;
-    public const double GravityMetresPerSecondSquared = 9.81;
 
     /// <summary>The jetpack's thrust, gravity not subtracted.</summary>
     public const double JetMetresPerSecondSquared = 16;
@@ -52,7 +51,7 @@ internal static class Propulsion
     }
 
     /// <summary>In the air: gravity, a little steering, and the jetpack.</summary>
-    public static DoubleVector InAir(DoubleVector velocity, in Wish wish, double submergedMetres, bool jets)
+    public static DoubleVector InAir(DoubleVector velocity, in Wish wish, double gravity, double submergedMetres, bool jets)
     {
         var rise = DoubleVector.Dot(velocity, wish.Up);
         var along = velocity - wish.Up * rise;
@@ -61,14 +60,14 @@ internal static class Propulsion
         if (wish.Level.LengthSquared > 0)
             along = Approach(along, wish.Level, jets ? JetAcceleration : AirAcceleration);
 
-        rise = Jet(rise - Weight(submergedMetres) * BodyMovement.SecondsPerTick, wish, jets);
+        rise = Jet(rise - Weight(gravity, submergedMetres) * BodyMovement.SecondsPerTick, wish, jets);
         return along + wish.Up * rise;
     }
 
     /// <summary>Swimming: towards where the player looks, up with jump or jetpack; water carries and brakes.</summary>
-    public static DoubleVector InWater(DoubleVector velocity, in Wish wish, double submergedMetres, bool jumps, bool jets)
+    public static DoubleVector InWater(DoubleVector velocity, in Wish wish, double gravity, double submergedMetres, bool jumps, bool jets)
     {
-        velocity -= wish.Up * (Weight(submergedMetres) * BodyMovement.SecondsPerTick);
+        velocity -= wish.Up * (Weight(gravity, submergedMetres) * BodyMovement.SecondsPerTick);
         velocity *= 1 - DragPerSecond * BodyMovement.SecondsPerTick;
         if (wish.Look.LengthSquared > 0)
             velocity = Approach(velocity, wish.Look, SwimAcceleration);
@@ -97,10 +96,10 @@ internal static class Propulsion
     }
 
     // Metres per second squared downwards; less than nothing for what floats up.
-    private static double Weight(double submergedMetres)
+    private static double Weight(double gravity, double submergedMetres)
     {
         var buoyancy = submergedMetres <= 0 ? 0 : Math.Min(submergedMetres / FloatDepthMetres, BuoyancyMax);
-        return GravityMetresPerSecondSquared * (1 - buoyancy);
+        return gravity * (1 - buoyancy);
     }
 
     private static DoubleVector Approach(DoubleVector velocity, DoubleVector wanted, double acceleration)

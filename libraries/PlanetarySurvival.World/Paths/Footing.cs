@@ -2,6 +2,7 @@ using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;
+using PlanetarySurvival.World.Terrain;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Paths;
@@ -18,9 +19,6 @@ internal sealed class Footing(VoxelField field, SolidStructures structures)
     public const double ArrivalMetres = 1;
 
     /// <summary>A jump peaks at 1.27 m.</summary>
-    private const double JumpMetres = 1.1;
-    private const int JumpStepsMax = 5;
-
     /// <summary>A landing is looked for in bands of <see cref="JumpMetres"/>: one above the start, and three below it.</summary>
     private const int LandingBands = 4;
 
@@ -33,6 +31,15 @@ internal sealed class Footing(VoxelField field, SolidStructures structures)
 
     // How far from the planet's centre the feet of a swimmer are.
     private readonly double _floatMetres = field.Planet.WaterMetres - Propulsion.FloatDepthMetres;
+
+    // Stronger gravity shortens a jump. Paths make no use of a weaker one.
+    private readonly double _jumpShare = Math.Min(1, StandardPlanet.Gravity / field.Planet.Gravity);
+
+    public double Gravity { get; } = field.Planet.Gravity;
+
+    private double JumpMetres => 1.1 * _jumpShare;
+
+    private int JumpStepsMax => (int)(5 * _jumpShare);
 
     /// <summary>Counts the places that have been examined. It is the measure of a search's cost.</summary>
     public long Nodes { get; private set; }

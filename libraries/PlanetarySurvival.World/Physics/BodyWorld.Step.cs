@@ -10,7 +10,6 @@ public sealed partial class BodyWorld
     // Contacts are made this far before bodies touch, and further for fast ones.
     private const float MarginOfContactMetres = 0.02f;
 
-    private const float GravityMetresPerSecondSquared = 9.81f;
     private const float GroundFrictionRoot = 0.9f;
     private const float PlayerFrictionRoot = 0.5f;
 
@@ -58,6 +57,8 @@ public sealed partial class BodyWorld
     private int _playerCount;
     private int _playerPairCount;
 
+    private float _gravity;
+
     private BodyGrid AwakeGrid => field ??= new(BodiesMax);
 
     /// <summary>Advances the simulation by 1/90 s. Only the first step allocates, and the first in which a body is awake.</summary>
@@ -69,6 +70,7 @@ public sealed partial class BodyWorld
     public void Step(VoxelField field, ReadOnlySpan<KinematicCapsule> players, SolidStructures? structures = null)
     {
         ArgumentNullException.ThrowIfNull(field);
+        _gravity = (float)field.Planet.Gravity;
 
         if (_asleepGrid is null)
             AllocateBroadPhase();
@@ -164,7 +166,7 @@ public sealed partial class BodyWorld
             body.Spin = _spins[row];
             body.Shift = default;
             body.Turn = default;
-            body.Gravity = FloatVector.From(place * (-GravityMetresPerSecondSquared * ContactSolver.SubstepSeconds / place.Length));
+            body.Gravity = FloatVector.From(place * (-_gravity * ContactSolver.SubstepSeconds / place.Length));
             body.InverseMass = 1 / _masses[row];
             var inverse = _inverseInertias[row];
             body.InverseInertia = _shapes[row].Kind == BodyShapeKind.Sphere
@@ -368,7 +370,7 @@ public sealed partial class BodyWorld
     {
         ref readonly var shape = ref _shapes[row];
         ref readonly var body = ref _solved[index];
-        var up = body.Gravity * (-1 / (GravityMetresPerSecondSquared * ContactSolver.SubstepSeconds));
+        var up = body.Gravity * (-1 / (_gravity * ContactSolver.SubstepSeconds));
         var margin = Math.Max(MarginOfContactMetres, Math.Min(body.Velocity.Length * SecondsPerTick, shape.CoreMetres));
         GroundShapes.Touch(field, shape, _axes[row], _places[row], up, margin, _manifold);
 

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.World.Terrain;
 /// The planet's ground between eight voxels, before any edit: interpolated as <see cref="Voxels.VoxelField.Sample"/> does. Remembers the last cell,
 /// so that a walk of short steps asks for each only once.
 /// </summary>
-internal struct BaseCell(TerrainShell shell)
+internal struct BaseCell(VoxelSource voxels)
 {
     private const double VoxelsPerMetre = 1 / ChunkId.VoxelMetres;
     private const double VoxelsMax = 1 << 25;
@@ -49,9 +49,9 @@ internal struct BaseCell(TerrainShell shell)
             return;
 
         (_isFilled, _x, _y, _z) = (true, x, y, z);
-        (_d000, _d100) = (shell.Density(x, y, z), shell.Density(x + 1, y, z));
-        (_d010, _d110) = (shell.Density(x, y + 1, z), shell.Density(x + 1, y + 1, z));
-        (_d001, _d101) = (shell.Density(x, y, z + 1), shell.Density(x + 1, y, z + 1));
-        (_d011, _d111) = (shell.Density(x, y + 1, z + 1), shell.Density(x + 1, y + 1, z + 1));
+        (_d000, _d100) = (voxels.DensityOf(x, y, z), voxels.DensityOf(x + 1, y, z));
+        (_d010, _d110) = (voxels.DensityOf(x, y + 1, z), voxels.DensityOf(x + 1, y + 1, z));
+        (_d001, _d101) = (voxels.DensityOf(x, y, z + 1), voxels.DensityOf(x + 1, y, z + 1));
+        (_d011, _d111) = (voxels.DensityOf(x, y + 1, z + 1), voxels.DensityOf(x + 1, y + 1, z + 1));
     }
 }

@@ -1,6 +1,6 @@
-// The one place that may name vectors. Everything below is an operation that IEEE 754 rounds in one way only (+ - *, comparisons, selection by
-// bits, truncation of numbers in range), lane by lane: no fused, estimated or reassociated operation, and no sum across lanes. So all widths give
-// the same bits.
+// The one place that may name vectors. IEEE 754 rounds each of these operations in one way only, lane by lane: + - * /, square roots,
+// comparisons, selection by bits, and truncation of numbers in range. None is fused, estimated or reassociated, so all widths give the
+// same bits.
 #pragma warning disable RS0030 // The ban on System.Runtime.Intrinsics is on what differs by machine; this file uses none of it.
 
 using System.Runtime.CompilerServices;
@@ -25,6 +25,10 @@ internal interface ILanes<T>
     static abstract T operator -(T left, T right);
 
     static abstract T operator *(T left, T right);
+
+    static abstract T operator /(T left, T right);
+
+    static abstract T Sqrt(T value);
 
     /// <summary>The same number in each.</summary>
     static abstract T Of(float value);
@@ -76,6 +80,12 @@ internal readonly struct Lanes1(float value) : ILanes<Lanes1>
     public static Lanes1 operator *(Lanes1 left, Lanes1 right) => new(left.Value * right.Value);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes1 operator /(Lanes1 left, Lanes1 right) => new(left.Value / right.Value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes1 Sqrt(Lanes1 value) => new((float)Math.Sqrt(value.Value));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Lanes1 Of(float value) => new(value);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -117,6 +127,12 @@ internal readonly struct Lanes4(Vector128<float> value) : ILanes<Lanes4>
     public static Lanes4 operator *(Lanes4 left, Lanes4 right) => new(left._value * right._value);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes4 operator /(Lanes4 left, Lanes4 right) => new(left._value / right._value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes4 Sqrt(Lanes4 value) => new(Vector128.Sqrt(value._value));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Lanes4 Of(float value) => new(Vector128.Create(value));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -139,6 +155,10 @@ internal readonly struct Lanes4(Vector128<float> value) : ILanes<Lanes4>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Lanes4 WhereGreater(Lanes4 left, Lanes4 right, Lanes4 ifTrue, Lanes4 ifFalse) =>
         new(Vector128.ConditionalSelect(Vector128.GreaterThan(left._value, right._value), ifTrue._value, ifFalse._value));
+
+    /// <summary>Bit i is set if lane i of the left is greater.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static uint Greater(Lanes4 left, Lanes4 right) => Vector128.GreaterThan(left._value, right._value).ExtractMostSignificantBits();
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static void Store(Lanes4 value, ref float destination, int index) => value._value.StoreUnsafe(ref destination, (nuint)index);
@@ -167,6 +187,12 @@ internal readonly struct Lanes8(Vector256<float> value) : ILanes<Lanes8>
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Lanes8 operator *(Lanes8 left, Lanes8 right) => new(left._value * right._value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes8 operator /(Lanes8 left, Lanes8 right) => new(left._value / right._value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes8 Sqrt(Lanes8 value) => new(Vector256.Sqrt(value._value));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Lanes8 Of(float value) => new(Vector256.Create(value));
@@ -218,6 +244,12 @@ internal readonly struct Lanes16(Vector512<float> value) : ILanes<Lanes16>
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Lanes16 operator *(Lanes16 left, Lanes16 right) => new(left._value * right._value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes16 operator /(Lanes16 left, Lanes16 right) => new(left._value / right._value);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Lanes16 Sqrt(Lanes16 value) => new(Vector512.Sqrt(value._value));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Lanes16 Of(float value) => new(Vector512.Create(value));

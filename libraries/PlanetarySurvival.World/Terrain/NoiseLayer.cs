@@ -11,7 +11,7 @@ namespace PlanetarySurvival.World.Terrain;
 internal sealed class NoiseLayer
 {
     /// <summary>
-    /// No value is further from 0 (times <see cref="Amplitude"/>): the largest sum over the eight corners of weight times slope, each corner's
+    /// No value is further from 0 (times the amplitude): the largest sum over the eight corners of weight times slope, each corner's
     /// gradient at its worst, is 1.0362.
     /// </summary>
     public const float ValueMax = 1.0375f;
@@ -19,27 +19,27 @@ internal sealed class NoiseLayer
     /// <summary>No second derivative along an axis is larger, a square of a cell; found like <see cref="ValueMax"/>: 12.015.</summary>
     public const float CurvatureMax = 12.1f;
 
+    /// <summary>The least and the greatest <see cref="CellShift"/>.</summary>
+    public const int ShiftMin = 3, ShiftMax = 20;
+
     private const ulong FactorX = 0x9E3779B97F4A7C15;
     private const ulong FactorY = 0xC2B2AE3D27D4EB4F;
     private const ulong FactorZ = 0x165667B19E3779F9;
     private const ulong FactorMix = 0xD6E8FEB86659FD93;
 
-    private const int Repeats = 4;
-
-    // The twelve edges of a cube, four of them twice, so that four bits of a hash choose one. Each has its x, y and z, and each of those is
-    // repeated to fill a vector.
-    private readonly float[] _gradients = new float[16 * 3 * Repeats];
+    // The twelve edges of a cube, four of them twice, so that four bits of a hash choose one. Each has its x, y and z.
+    private readonly float[] _gradients = new float[16 * 4];
     private readonly ulong _seed;
 
     /// <summary>A layer. Its lattice is moved by a number of voxels, lest all layers be 0 at the same places.</summary>
     /// <param name="seed">Of this layer alone.</param>
-    /// <param name="cellShift">The edge of a cell is 2 to this power, in voxels: 3 to 24.</param>
+    /// <param name="cellShift">The edge of a cell is 2 to this power, in voxels.</param>
     /// <param name="amplitude">The factor of the values.</param>
     public NoiseLayer(ulong seed, int cellShift, float amplitude)
     {
         _seed = Mix(seed);
         CellShift = cellShift;
-        Amplitude = amplitude;
+        Magnitude = Math.Abs(amplitude) * ValueMax;
         InverseEdge = 1.0f / (1 << cellShift);
         SetGradients(axis: 0, [1, -1, 1, -1, 1, -1, 1, -1, 0, 0, 0, 0, 1, 0, -1, 0]);
         SetGradients(axis: 1, [1, 1, -1, -1, 0, 0, 0, 0, 1, -1, 1, -1, 1, -1, 1, -1]);
@@ -54,7 +54,7 @@ internal sealed class NoiseLayer
         void SetGradients(int axis, float[] edges)
         {
             for (var i = 0; i < edges.Length; i++)
-                _gradients.AsSpan((3 * i + axis) * Repeats, Repeats).Fill(edges[i] * amplitude);
+                _gradients[4 * i + axis] = edges[i] * amplitude;
         }
 
         int Offset(int random) => cellShift > 5 ? (random & ((1 << (cellShift - 5)) - 1)) << 5 : 1 << (cellShift - 1);
@@ -63,8 +63,8 @@ internal sealed class NoiseLayer
     /// <summary>The edge of a cell is 2 to this power, in voxels.</summary>
     public int CellShift { get; }
 
-    /// <summary>The factor of the values.</summary>
-    public float Amplitude { get; }
+    /// <summary>No value is further from 0.</summary>
+    public float Magnitude { get; }
 
     /// <summary>Cells in a voxel: a power of two.</summary>
     public float InverseEdge { get; }
@@ -78,19 +78,20 @@ internal sealed class NoiseLayer
     /// <summary>Voxels that the lattice is moved by.</summary>
     public int OffsetZ { get; }
 
-    /// <summary>The gradient at a corner of the lattice, times <see cref="Amplitude"/>.</summary>
+    /// <summary>The gradient at a corner of the lattice, times the amplitude.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public (float X, float Y, float Z) Gradient(int cellX, int cellY, int cellZ)
     {
         ref var gradient = ref GradientOf(Hash(cellX, cellY, cellZ));
-        return (gradient, Unsafe.Add(ref gradient, Repeats), Unsafe.Add(ref gradient, 2 * Repeats));
+        return (gradient, Unsafe.Add(ref gradient, 1), Unsafe.Add(ref gradient, 2));
     }
 
     /// <summary>In a box with an edge of so many voxels, no value is further from the trilinear interpolation of the corners.</summary>
     public float InterpolationError(int edgeVoxels)
     {
         var edge = edgeVoxels * InverseEdge;
-        return 3 * CurvatureMax / 8 * edge * edge * Amplitude;
+        const float rounding = 1e-5f;
+        return (3 * CurvatureMax / 8 * edge * edge + rounding) * (Magnitude / ValueMax);
     }
 
     /// <summary>The value at a voxel: the same operations in the same order as <see cref="NoiseBlock"/>, so the same bits.</summary>
@@ -122,7 +123,7 @@ internal sealed class NoiseLayer
         }
     }
 
-    /// <summary>The same bits for each voxel of a list, in at most four lanes. Cells must be no larger than 2²⁰ voxels.</summary>
+    /// <summary>The same bits for each voxel of a list.</summary>
     /// <param name="voxels">Where.</param>
     /// <param name="values">Has room for <see cref="VoxelList.PaddedCapacity"/> floats.</param>
     public void At<T>(VoxelList voxels, ref float values)
@@ -190,13 +191,13 @@ internal sealed class NoiseLayer
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static NoiseText.Three<T> AlongX<T>(ref float left, ref float right, T f, T s)
         where T : struct, ILanes<T> => NoiseText.AlongX<T>(
-            new(T.Load(ref left, 0), T.Load(ref left, Repeats), T.Load(ref left, 2 * Repeats)),
-            new(T.Load(ref right, 0), T.Load(ref right, Repeats), T.Load(ref right, 2 * Repeats)), f, s);
+            new(T.Of(left), T.Of(Unsafe.Add(ref left, 1)), T.Of(Unsafe.Add(ref left, 2))),
+            new(T.Of(right), T.Of(Unsafe.Add(ref right, 1)), T.Of(Unsafe.Add(ref right, 2))), f, s);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ulong Hash(int cellX, int cellY, int cellZ) => _seed + FactorX * (ulong)cellX + FactorY * (ulong)cellY + FactorZ * (ulong)cellZ;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref float GradientOf(ulong hash) =>
-        ref Unsafe.Add(ref MemoryMarshal.GetArrayDataReference(_gradients), (nuint)((hash ^ (hash >> 32)) * FactorMix >> 60) * 3 * Repeats);
+        ref Unsafe.Add(ref MemoryMarshal.GetArrayDataReference(_gradients), (nuint)((hash ^ (hash >> 32)) * FactorMix >> 60) * 4);
 }

@@ -3,60 +3,78 @@ using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.World.Terrain;
 
-/// <summary>
-/// Finds the highest ground along a line through the planet's centre: down from above all peaks until there is rock, then by halves.
-/// </summary>
+/// <summary>Finds the highest ground on a line through the planet's centre: by bounds, then in short steps, and then by halves.</summary>
 internal static class SurfaceSearch
 {
-    // Overhangs are thicker than this; what is thinner may be missed.
-    private const double FineStepMetres = 0.2;
-
-    // Ground comes nearer by no more than this many metres for each metre down. A bluff at its very worst exceeds it, but only within its own few metres.
-    private const double SlopeMax = 4;
-    private const double NearMetres = 4;
+    // An overhang that is thinner may be missed.
+    private const double StepMetres = 0.2;
+    private const int Steps = 16;
+    private const double StretchMetresMin = 4;
     private const int Halvings = 24;
     private const int StepsRoughly = 6;
     private const double RoughMetres = 0.3;
 
-    /// <summary>Metres from the centre to the highest ground in a direction of length 1.</summary>
-    public static double Metres(TerrainShell shell, TerrainRecipe recipe, DoubleVector direction)
+    /// <summary>Metres from the centre to the highest ground in a direction of length 1; half the radius if there is none above that.</summary>
+    public static double Metres(VoxelSource voxels, DoubleVector direction)
     {
-        var cell = new BaseCell(shell);
-        double lowest = recipe.RadiusMetres + recipe.LowMetres - TerrainRecipe.CaveDepthMetresMax - 2;
-        double metres = recipe.RadiusMetres + recipe.HighMetres + 2;
+        var cell = new BaseCell(voxels);
+        var lowest = voxels.Tape.RadiusMetres / 2.0;
+        var metres = voxels.SkyMetres;
+        var stretch = metres - lowest;
         while (metres > lowest)
         {
-            var ground = GroundMetres(recipe, direction * metres);
-            if (ground < -NearMetres)
+            var clear = ClearMetres(voxels.Tape, direction, metres, stretch);
+            metres -= clear;
+            if (clear == stretch)
             {
-                metres -= Math.Max(FineStepMetres, (-ground - NearMetres) / SlopeMax);
-                continue;
+                stretch *= 2;
             }
-
-            if (cell.DepthMetres(direction * metres) > 0)
-                return Between(ref cell, direction, metres, metres + FineStepMetres);
-            metres -= FineStepMetres;
+            else if (stretch > StretchMetresMin)
+            {
+                stretch = Math.Max(StretchMetresMin, Math.Min(stretch / 3, voxels.Tape.RadiusMetres / 64));
+            }
+            else
+            {
+                for (var i = 0; i < Steps; i++, metres -= StepMetres)
+                {
+                    if (cell.DepthMetres(direction * (metres - StepMetres)) > 0)
+                        return Between(ref cell, direction, metres - StepMetres, metres);
+                }
+            }
         }
 
         return lowest;
     }
 
-    /// <summary>
-    /// About as many metres, without caves and below overhangs: from the mean surface each step goes as far up or down as there is rock or air. Ten times
-    /// faster, for maps.
-    /// </summary>
-    public static double MetresRoughly(TerrainRecipe recipe, DoubleVector direction)
+    /// <summary>About as many metres, without caves and below overhangs. Each step goes as far up or down as there is rock or air.</summary>
+    public static double MetresRoughly(VoxelSource voxels, DoubleVector direction)
     {
-        double metres = recipe.RadiusMetres;
+        double radius = voxels.Tape.RadiusMetres;
+        var metres = radius;
         for (var i = 0; i < StepsRoughly; i++)
         {
-            var ground = GroundMetres(recipe, direction * metres);
-            metres += ground;
-            if (Math.Abs(ground) < RoughMetres)
+            var depth = voxels.ValueAt(Output.Depth, direction * metres);
+            metres = Math.Clamp(metres + depth, radius / 2, voxels.SkyMetres);
+            if (Math.Abs(depth) < RoughMetres)
                 break;
         }
 
         return metres;
+    }
+
+    // How much of a stretch, from its top down, certainly has no rock in the voxels around it.
+    private static double ClearMetres(Tape tape, DoubleVector direction, double top, double stretch)
+    {
+        const double cellDiagonalMetres = 1.36;
+        var upper = direction * (top / ChunkId.VoxelMetres);
+        var lower = direction * ((top - stretch) / ChunkId.VoxelMetres);
+        var longest = Math.Max(Math.Abs(direction.X), Math.Max(Math.Abs(direction.Y), Math.Abs(direction.Z)));
+        var bounds = VoxelProbe.Mine.Bounds;
+        var origin = (First(upper.X, lower.X), First(upper.Y, lower.Y), First(upper.Z, lower.Z));
+        bounds.Find(tape, origin, (int)(longest * stretch / ChunkId.VoxelMetres) + 3, across: 1, Output.Height);
+        return Math.Clamp(top - tape.RadiusMetres - bounds.High(tape[Output.Height]) - cellDiagonalMetres, 0, stretch);
+
+        static int First(double one, double other) => (int)Math.Floor(Math.Min(one, other));
     }
 
     private static double Between(ref BaseCell cell, DoubleVector direction, double rock, double air)
@@ -71,14 +89,5 @@ internal static class SurfaceSearch
         }
 
         return rock;
-    }
-
-    /// <summary>Metres of rock at the nearest voxel, before caves are cut out.</summary>
-    public static double GroundMetres(TerrainRecipe recipe, DoubleVector place)
-    {
-        const double voxelsPerMetre = 1 / ChunkId.VoxelMetres;
-        return TerrainPoint.GroundMetres(
-            recipe, (int)Math.Floor(place.X * voxelsPerMetre + 0.5), (int)Math.Floor(place.Y * voxelsPerMetre + 0.5),
-            (int)Math.Floor(place.Z * voxelsPerMetre + 0.5), out _, out _, out _, out _);
     }
 }

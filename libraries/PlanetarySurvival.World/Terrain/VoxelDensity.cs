@@ -9,6 +9,9 @@ internal static class VoxelDensity
     /// <summary>Density units per metre.</summary>
     public const int UnitsPerMetre = 64;
 
+    /// <summary>A voxel this far from the surface has the least or the greatest density.</summary>
+    public const float SaturatedMetres = 2;
+
     /// <summary>Air, 1.98 m or more from rock.</summary>
     public const sbyte Min = -127;
 

@@ -8,8 +8,8 @@ internal sealed class VoxelList
 {
     public const int Capacity = 512;
 
-    /// <summary>The length of an array with a float for each voxel: the last vector may reach beyond the last voxel.</summary>
-    public const int PaddedCapacity = Capacity + 4;
+    /// <summary>The length of an array with a float for each voxel: the last vectors may reach beyond the last voxel.</summary>
+    public const int PaddedCapacity = Capacity + 16;
 
     private const int AxisBits = 21;
 
@@ -26,6 +26,11 @@ internal sealed class VoxelList
 
     /// <summary>The same coordinates by <see cref="Pack"/>.</summary>
     public ulong[] Packed { get; } = new ulong[Capacity];
+
+    /// <summary>Scratch for <see cref="ChunkFrame.Outward"/>.</summary>
+    public float[] Terms { get; } = new float[PaddedCapacity];
+
+    public float[] PerMiddleMetres { get; } = new float[PaddedCapacity];
 
     public int[] Tags { get; } = new int[Capacity];
 

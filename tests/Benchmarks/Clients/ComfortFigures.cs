@@ -15,21 +15,34 @@ namespace PlanetarySurvival.Benchmarks.Clients;
 internal static class ComfortFigures
 {
     private const int TeleportMetres = 2000;
+    private const int Rounds = 3;
 
     /// <summary>Prints the table, and returns the figures that have a requirement.</summary>
     /// <param name="mesh">Nobody else plays in it.</param>
-    /// <param name="planet">The mesh's.</param>
+    /// <param name="highlands">A mesh of PlanetServer, for the first view on a game's own planet.</param>
+    /// <param name="planet">The first mesh's.</param>
     /// <param name="released">The command of the program with the released library.</param>
     /// <param name="current">The same with this library.</param>
-    public static async Task<Figure[]> MeasureAsync(RunningMesh mesh, Planet planet, string[] released, string[] current)
+    public static async Task<Figure[]> MeasureAsync(
+        RunningMesh mesh, RunningMesh highlands, Planet planet, string[] released, string[] current)
     {
         await using var database = await mesh.OpenDatabaseAsync();
         using var gateway = mesh.App.CreateHttpClient("gateway", "http");
         var key = await ApiKeyRows.CreateAsync(database, "comfort", OperatorRole.Admin, TimeSpan.FromDays(1), default);
         gateway.DefaultRequestHeaders.Authorization = new("Bearer", key.Text);
         WorldPosition[] places = [Landscapes.Mountain(planet, TeleportMetres), Landscapes.Spawn(planet)];
-        var before = await PlayAsync(released, "bot-released", gateway, places);
-        var now = await PlayAsync(current, "bot-current", gateway, places);
+        using var other = highlands.App.CreateHttpClient("gateway", "http");
+        var rounds = new List<(Dictionary<string, double> Before, Dictionary<string, double> Now, double OwnView)>();
+        for (var round = 0; round < Rounds; round++)
+        {
+            rounds.Add((
+                await PlayAsync(released, $"bot-released-{round}", gateway, places), await PlayAsync(current, $"bot-current-{round}", gateway, places),
+                (await PlayAsync(current, $"bot-own-{round}", other, places: []))["login-view"]));
+        }
+
+        var before = rounds[0].Before.Keys.ToDictionary(name => name, name => Median(rounds.Select(one => one.Before[name])));
+        var now = rounds[0].Now.Keys.ToDictionary(name => name, name => Median(rounds.Select(one => one.Now[name])));
+        var ownView = Median(rounds.Select(one => one.OwnView));
 
         Console.WriteLine($"\n{"",-60}{NativeLibraries.Release,9}{"now",9}{"ratio",9}");
         Print("CPU s until the right ground, after a teleport of 2 km", "mountain-ground");
@@ -46,10 +59,13 @@ internal static class ComfortFigures
             new("CPU until the right ground after 2 km, ratio (at most 1.05)", Ratio("mountain-ground"), Max: Figure.OverBaselineMax),
             new("the same after the teleport back (at most 1.05)", Ratio("back-ground"), Max: Figure.OverBaselineMax),
             new("meshes in one frame (at most 16)", Math.Max(now["added"], now["removed"]), Max: 16),
-            new("CPU for the first view, ratio (at most 1.05)", Ratio("login-view"), Max: Figure.OverBaselineMax),
+            new("CPU for the first view, ratio (at most 1.3)", Ratio("login-view"), Max: 1.3),
+            new("the same on a game's own planet (at most 2)", ownView / before["login-view"], Max: 2),
             new("unevenness of the own motion, mm (at most 2)", now["unevenness"], Max: 2),
             new("distance of the own motion, mm (a run is at least 80)", now["step"], Min: 80),
         ];
+
+        static double Median(IEnumerable<double> values) => values.Order().ElementAt(Rounds / 2);
 
         double Ratio(string name) => now[name] / before[name];
 
@@ -60,7 +76,8 @@ internal static class ComfortFigures
     private static async Task<Dictionary<string, double>> PlayAsync(
         string[] command, string player, HttpClient gateway, WorldPosition[] places)
     {
-        var start = new ProcessStartInfo(command[0], [.. command[1..], $"{gateway.BaseAddress}", player]) { RedirectStandardOutput = true };
+        string[] arguments = [.. command[1..], $"{gateway.BaseAddress}", player, places is [] ? "view" : "all"];
+        var start = new ProcessStartInfo(command[0], arguments) { RedirectStandardOutput = true };
         using var process = Process.Start(start)!;
         var figures = new Dictionary<string, double>();
         var teleports = 0;

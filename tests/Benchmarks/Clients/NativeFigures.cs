@@ -47,7 +47,8 @@ internal static class NativeFigures
         await ChildProcess.RunAsync(SourceRoot.Find(), ["taskset", "-apc", $"0-{Math.Max(0, device - 1)}", $"{Environment.ProcessId}"]);
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", $"{2 * Others}");
         await using var mesh = await RunningMesh.StartAsync(servers: 1);
-        figures.AddRange(await ComfortFigures.MeasureAsync(mesh, planet, [.. core, releasedComfort], [.. core, comfort]));
+        await using (var highlands = await RunningMesh.StartAsync(servers: 1, configure: all => ServerProgram.Use(all, "PlanetServer")))
+            figures.AddRange(await ComfortFigures.MeasureAsync(mesh, highlands, planet, [.. core, releasedComfort], [.. core, comfort]));
         if (comparesSdk)
             figures.AddRange(await CompareSdkAsync(mesh, core, host));
 

@@ -1,4 +1,5 @@
-// One library's side of ComfortFigures: comfort GATEWAY NAME. It prints a line for each figure, and "teleport" when it wants the next one.
+// One library's side of ComfortFigures: comfort GATEWAY NAME view|all. It prints a line for each figure, and "teleport" when it wants the
+// next one. With "view" it ends after the first view.
 #include <algorithm>
 #include <chrono>
 #include <cmath>
@@ -131,6 +132,8 @@ int main(int, char **arguments) {
     const double began = cpu_seconds();
     check(ps_connect(client));
     measure_terrain("login", began);
+    if (arguments[3][0] == 'v') return check(ps_close(client)) ? 0 : 1;
+
     measure_teleport("mountain");
     measure_teleport("back");
     measure_motion();

@@ -25,7 +25,10 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
     public async ValueTask InitializeAsync()
     {
         if (PostgresServer.IsInstalled)
-            await world.ExecuteAsync("DELETE FROM world_settings; DELETE FROM world_content; DELETE FROM players; DELETE FROM region_lumps");
+        {
+            await world.ExecuteAsync("DELETE FROM world_settings; DELETE FROM planet_parts; DELETE FROM world_content");
+            await world.ExecuteAsync("DELETE FROM players; DELETE FROM region_lumps");
+        }
     }
 
     public ValueTask DisposeAsync() => default;
@@ -38,6 +41,25 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
         Assert.Equal([$"Planet:Seed is 42, but the world was created with {Seed}."], await CheckAsync(seed: 42));
         Assert.Equal(["Planet:RadiusMetres is 16000, but the world was created with 8000."], await CheckAsync(radius: 16000));
         Assert.Empty(await CheckAsync());
+    }
+
+    [Theory]
+    [InlineData(null, 5.0, "The game declares a planet, but the world was created with the standard one.")]
+    [InlineData(5.0, null, "this build declares none.")]
+    [InlineData(5.0, 5.1, "The game's planet differs")]
+    public async Task A_world_keeps_its_planet_and_says_how_to_begin_a_new_one(double? first, double? later, string reason)
+    {
+        Assert.All(await Task.WhenAll(StartAsync(first), StartAsync(first)), Assert.Empty);
+
+        Assert.Matches($"{reason}.*--fresh", Assert.Single(await StartAsync(later)));
+        Assert.Empty(await StartAsync(first, spawnX: 900));
+
+        Task<IReadOnlyList<string>> StartAsync(double? height, int spawnX = 0)
+        {
+            var game = new Game.GameDefinition(new Plateau(height, spawnX));
+            return new WorldCheck(world.Source, game.CreatePlanet(Seed, 8000), GameContent.Standard) { Game = new HostedGame(game) }
+                .FindConflictsAsync(default);
+        }
     }
 
     [Fact]
@@ -213,5 +235,14 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
     {
         using var reader = new StreamReader(typeof(GameContent).Assembly.GetManifestResourceStream("items.json")!);
         return reader.ReadToEnd();
+    }
+
+    private sealed class Plateau(double? height, int spawnX) : Game.IGame
+    {
+        public void Define(Game.GameBuilder game) => game.Planet(planet =>
+        {
+            planet.Height = height ?? planet.Height;
+            planet.SpawnPoints.Add(planet.At(spawnX, 0));
+        });
     }
 }

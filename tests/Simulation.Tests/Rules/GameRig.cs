@@ -48,8 +48,9 @@ internal sealed class GameRig
         _stored = [.. stored ?? []];
         WorldPosition[] all = [Beside(1, 1), Beside(-1, 1), Beside(1, -1), Beside(-1, -1), .. places ?? [], .. _stored.Select(entity => entity.Body.Place)];
         _regions = [.. all.Select(place => RegionId.At(place, 0)).Distinct()];
-        Owner = new Simulation(OwnerName, _incarnations[0], Planet, options ?? new(), new TerrainOptions(), game);
-        Replica = new Simulation(ReplicaName, _incarnations[1], Planet, new(), new TerrainOptions(), game);
+        var planet = game?.CreatePlanet(Planet.Seed, Planet.RadiusMetres) ?? Planet;
+        Owner = new Simulation(OwnerName, _incarnations[0], planet, options ?? new(), new TerrainOptions(), game);
+        Replica = new Simulation(ReplicaName, _incarnations[1], planet, new(), new TerrainOptions(), game);
         if (game is not null)
             Owner.ActivateGame();
         Owner.JournalBegun();

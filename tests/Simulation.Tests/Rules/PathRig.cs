@@ -37,6 +37,8 @@ internal sealed class PathRig(double siteX = 100, double siteZ = 100)
     /// <summary>The last structure that was added is passable while this is true.</summary>
     public bool IsGateOpen { get; set; }
 
+    public double? Gravity { get; set; }
+
     public EntityRecord Walker => Rig.Entities.First(entity => entity.Body.Id.Value == 1);
 
     public WorldPosition At(double x, double z) => GameRig.Beside(siteX + x, siteZ + z);
@@ -72,7 +74,7 @@ internal sealed class PathRig(double siteX = 100, double siteZ = 100)
     {
         var game = new GameDefinition(new InlineGame(game =>
         {
-            game.Content(Content);
+            game.Content(Content).Planet(planet => planet.Gravity = Gravity ?? planet.Gravity);
             game.Walker(1, "walker").With<Legs>();
             game.Structure("wall").With<Gate>();
             game.Every<Legs>(ticks: 9, Walk);

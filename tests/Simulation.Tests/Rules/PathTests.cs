@@ -53,12 +53,16 @@ public sealed class PathTests
         Assert.All(_site.Statuses, status => Assert.Equal(PathStatus.Arrived, status));
     }
 
-    [Fact]
-    public void A_walker_jumps_a_fence()
+    [Theory]
+    [InlineData(null, 6)]
+    [InlineData(1.6, 15)]
+    [InlineData(3.7, 10)]
+    public void A_walker_jumps_a_fence(double? gravity, int seconds)
     {
+        _site.Gravity = gravity;
         _site.WithWalls("fence", Yard).WithWalker(0, -8, _site.At(0, 0)).Start();
 
-        _site.RunUntil(PathStatus.Arrived, seconds: 6);
+        _site.RunUntil(PathStatus.Arrived, seconds);
     }
 
     [Fact]

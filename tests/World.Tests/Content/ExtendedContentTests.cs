@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.World.Tests.Content;
@@ -45,14 +46,34 @@ public sealed class ExtendedContentTests
     }
 
     [Theory]
-    [InlineData("\"number\": 300", "\"number\": 25", "Item 'log' has 25 as 'number': expected an integer from 256 to 65535.")]
+    [InlineData("\"number\": 300", "\"number\": 25", "Item 'log' has 25 as 'number': expected 8 to 15 for a material, or 256 to 65535.")]
     [InlineData("\"number\": 300", "\"number\": 65535", "Item 'plank' has the number 65535, which is already in use.")]
     [InlineData("\"name\": \"log\"", "\"name\": \"brick\"", "Item 'brick' is defined twice.")]
     [InlineData("\"number\": 100", "\"number\": 32", "Structure 'stove' has the number 32, which is already in use.")]
-    [InlineData("\"takes\": { \"log\": 1 }", "\"takes\": { \"soil\": 1 }", "Recipe 'saw' does not conserve soil")]
+    [InlineData("\"number\": 300", "\"number\": 8, \"colour\": \"red\"", "Item 'log' must have a colour such as")]
+    [InlineData("\"number\": 300", "\"number\": 8, \"hardness\": 0", "Item 'log' has 0 as 'hardness': expected an integer from 1")]
     public void A_mistake_is_refused_by_the_name_of_its_entry(string text, string instead, string message) => Assert.Contains(
         $": {message}",
         Assert.Throws<FormatException>(() => GameContent.Standard.Extend(Additions.Replace(text, instead, StringComparison.Ordinal)))
             .Message,
         StringComparison.Ordinal);
+
+    [Fact]
+    public void A_recipe_may_use_up_a_material_and_a_taught_technology_cannot_be_learned()
+    {
+        var content = GameContent.Standard.Extend("""
+            {
+              "items": [{ "number": 256, "name": "axe", "grams": 900, "stack": 1 }],
+              "technologies": [{ "number": 40, "name": "knapping", "taught": true }],
+              "recipes": [{ "number": 100, "name": "axe", "takes": { "stone": 5 }, "gives": { "axe": 1 }, "experience": 0 }],
+            }
+            """);
+        var (items, progress) = (new Stock { [Material.Stone] = 6 }, new Progress(Experience: 1000, 0));
+
+        Assert.Equal(ActionRefusal.None, Apply(new PlayerAction(PlayerActionKind.Craft, default, default, 1, 0, 0, 0, Target: 100)));
+        Assert.Equal((1u, 1u), (items[Material.Stone], items[new ItemId(256)]));
+        Assert.Equal(ActionRefusal.Unlearned, Apply(new PlayerAction(PlayerActionKind.Learn, default, default, 1, 0, 0, 0, Target: 40)));
+
+        ActionRefusal Apply(PlayerAction action) => World.Crafting.CraftRules.Apply(content, action, ref items, ref progress);
+    }
 }

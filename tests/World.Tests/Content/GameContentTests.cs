@@ -94,8 +94,6 @@ public class GameContentTests
         "Technology 'boxes' has 64 as 'number': expected an integer from 0 to 63.")]
     [InlineData("\"technology\": \"smelting\"", "\"technology\": \"magic\"", "Recipe 'melt' refers to 'magic', but there is no technology with that name.")]
     [InlineData("\"takes\": { \"plate\": 2 }", "\"takes\": { \"plat\": 2 }", "Recipe 'bend' refers to 'plat', but there is no item with that name.")]
-    [InlineData("\"takes\": { \"plate\": 2 }", "\"takes\": { \"plate\": 1 }",
-        "Recipe 'bend' does not conserve iron: its inputs contain 8 units and its outputs 16.")]
     [InlineData("\"takes\": { \"plate\": 2 }", "\"takes\": {}", "Recipe 'bend' must list at least one item in 'takes'.")]
     [InlineData("\"takes\": { \"plate\": 2 }", "\"takes\": 2", "Recipe 'bend', 'takes' must be a JSON object.")]
     [InlineData("\"number\": 40", "\"number\": 31", "Structure 'shed' has 31 as 'number': expected an integer from 32 to 255.")]

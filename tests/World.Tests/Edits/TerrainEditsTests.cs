@@ -32,7 +32,7 @@ public class TerrainEditsTests
                 var material = before.MaterialOfVoxel(x, y, z);
                 var steps = Math.Clamp(stroke.Brush.StepsTo(x, y, z), -127, 127);
                 var expected = stroke.Digs
-                    ? Math.Min(density, Math.Max(steps, density - Hardness.DropMax(material, stroke.Strength)))
+                    ? Math.Min(density, Math.Max(steps, density - DropMax(material, stroke.Strength)))
                     : Math.Max(density, Math.Min(-steps, density + stroke.Strength));
                 if (expected != field.DensityOfVoxel(x, y, z))
                     Assert.Fail($"Voxel {x},{y},{z} has {field.DensityOfVoxel(x, y, z)} instead of {expected}.");
@@ -276,15 +276,14 @@ public class TerrainEditsTests
             Assert.Equal(amounts.Total, amounts[material]);
 
             // From the most of rock to no content is 159 steps.
-            Assert.Equal(Hardness.DropMax((Material)material, 255) >= 159, atOnce == gained[material]);
+            Assert.Equal(DropMax((Material)material, 255) >= 159, atOnce == gained[material]);
 
             TerrainEdits.Dig(field, ball, 0, ref amounts);
             Assert.Equal(gained[material], amounts.Total);
         }
 
         Assert.All(gained, units => Assert.Equal(gained[0], units));
-        Assert.True(Hardness.DropMax(Material.Titanium, 255) < Hardness.DropMax(Material.Iron, 255));
-        Assert.Equal(Hardness.Stone, Hardness.Of((Material)255));
+        Assert.True(DropMax(Material.Titanium, 255) < DropMax(Material.Iron, 255));
     }
 
     [Fact]
@@ -443,4 +442,7 @@ public class TerrainEditsTests
             return this with { Brush = moved };
         }
     }
+
+    private static int DropMax(Material material, byte strength) =>
+        strength * 16 / (World.Content.GameContent.Standard.Find(material)?.Hardness ?? 16);
 }

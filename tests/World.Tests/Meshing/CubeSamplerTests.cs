@@ -80,7 +80,7 @@ public class CubeSamplerTests
         var level = place.Level;
         var origin = (X: First(chunk.X), Y: First(chunk.Y), Z: First(chunk.Z));
         var expected = Enumerable.Range(0, Edge * Edge * Edge).Select(index => DensityOf(planet, Voxel(index))).ToArray();
-        foreach (var sampler in new CubeSampler[] { new CubeSampler<Lanes1>(), new CubeSampler<Lanes4>() })
+        foreach (var sampler in new CubeSampler[] { new CubeSampler<Lanes1>(), new CubeSampler<Lanes4>(), new CubeSampler<Lanes8>() })
         {
             var density = new sbyte[expected.Length];
             sampler.Sample(planet, origin, level, hasCaves: true, density);

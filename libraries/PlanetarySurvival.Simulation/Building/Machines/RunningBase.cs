@@ -203,7 +203,7 @@ internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseM
     {
         var (kind, state, ground) = (content.FindStructure(structures[row].Item.Number)!, structures[row].Structure!.State, new Inventory());
         if (kind.Machine?.Work == MachineWork.Mine)
-            ground[state.Recipe % Inventory.MaterialCount] = UnitsMined;
+            ground[state.Recipe % Item.MaterialsMax] = UnitsMined;
         return isOwn[member.From]
             ? new Machine(kind, state, member.Grid, member.From, member.To, ground)
             : new Machine(kind, state, member.Grid, row, row, ground);

@@ -147,7 +147,7 @@ internal sealed class ClientSessions(
         using var visit = context.Trail.Enter(default, client.Id);
         switch ((MessageKind)message[0])
         {
-            case MessageKind.Input or MessageKind.InputRun when !LacksRequiredGame(client):
+            case MessageKind.Input or MessageKind.InputRun when !MustUpdate(client):
                 if (Inputs.Take(client, message) is { } seen)
                     Saw(client, client.Player!, seen);
                 break;
@@ -159,6 +159,10 @@ internal sealed class ClientSessions(
             case MessageKind.GameHello when GameHello.TryRead(message, out var hello) && hello.Game == context.BuiltGame?.Name:
                 client.KnowsGame = true;
                 NamedGame?.Invoke(client);
+                break;
+
+            case MessageKind.PlanetHello when PlanetHello.TryRead(message, out var planet):
+                client.PlanetKey = planet.Key;
                 break;
 
             case MessageKind.ExtensionsOffered when client.Extensions is null && ExtensionList.TryRead(message, out var offer):
@@ -291,7 +295,7 @@ internal sealed class ClientSessions(
                     continue;
                 }
 
-                if (LacksRequiredGame(client) && context.Tick - client.SinceTick > Client.HelloTicksMax)
+                if (MustUpdate(client) && context.Tick - client.SinceTick > Client.HelloTicksMax)
                 {
                     player.LoseClient(lingers: false);
                     Drop(client, DenyReason.Version);
@@ -417,12 +421,13 @@ internal sealed class ClientSessions(
     private void Greet(Player player, Client client)
     {
         player.TakeSession();
-        if (player is { Region.IsAuthoritative: true, IsShown: true } && !client.Welcomed && !LacksRequiredGame(client) &&
+        if (player is { Region.IsAuthoritative: true, IsShown: true } && !client.Welcomed && !MustUpdate(client) &&
             !(player.IsFrozen && (client.Join is not null || client.Session > player.Session)))
             Welcome(player.Region, player, client);
     }
 
-    private bool LacksRequiredGame(Client client) => context is { Game: not null, Options.RefuseClientsWithoutGame: true } && !client.KnowsGame;
+    private bool MustUpdate(Client client) => client.PlanetKey != context.Planet.Key ||
+        (context is { Game: not null, Options.RefuseClientsWithoutGame: true } && !client.KnowsGame);
 
     private void TellToWait(Client client)
     {

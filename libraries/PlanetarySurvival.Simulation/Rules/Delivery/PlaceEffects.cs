@@ -109,7 +109,7 @@ internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, Te
     private ActionRefusal EditPart(
         OwnedRegion region, in Message message, in PlaceOrder order, Transaction transaction, ref GameEffects effects)
     {
-        if ((int)order.Material >= Inventory.MaterialCount || !TerrainTools.TryBall(order.Place, order.Size, out var ball))
+        if ((int)order.Material >= Item.MaterialsMax || !TerrainTools.TryBall(order.Place, order.Size, out var ball))
             return ActionRefusal.Impossible;
 
         var isFill = message.Purpose == MessagePurpose.Fill;
@@ -127,7 +127,7 @@ internal sealed class PlaceEffects(TickContext context, OwnedRegions regions, Te
         var left = supply;
         if (refusal == ActionRefusal.None)
             refusal = isFill ? edits.Fill(region, ball, order.Material, ref left) : edits.Dig(region, ball, ref left, out _);
-        for (var i = 0; i < Inventory.MaterialCount; i++)
+        for (var i = 0; i < Item.MaterialsMax; i++)
         {
             effects.Given[(Material)i] = (uint)Math.Max(0, supply[i] - left[i]);
             effects.Taken[(Material)i] = (uint)Math.Max(0, left[i] - supply[i]);

@@ -38,7 +38,13 @@ internal sealed partial class Transaction
             return null;
 
         var material = GroundQueries.MaterialAt(terrain.Field, Vertical.Above(floor, -ChunkId.VoxelMetres / 2));
-        return new Ground(floor, floor.MetresFromCentre - context.Planet.WaterMetres, material);
+        return Ground.On(context.Planet, floor, material);
+    }
+
+    public override float FieldAt(string name, WorldPosition place)
+    {
+        Count();
+        return context.Planet.FieldAt(name, place);
     }
 
     private ulong RandomOfCell()

@@ -41,7 +41,7 @@ internal sealed partial class Transaction
         var size = Math.Round(radiusMetres * TerrainTools.SizesPerMetre);
         if (size is not (>= PlayerAction.RadiusMin and <= PlayerAction.RadiusMax))
             throw Exceeded($"edits the terrain within {radiusMetres:0.##} m: the limits are 0.5 and 2 m");
-        if ((int?)material >= Inventory.MaterialCount)
+        if (material is { } fill && Content.Find(fill) is not { Id.IsMaterial: true })
             throw new InvalidOperationException($"{material} is no material.");
 
         var order = new PlaceOrder(place, (byte)size, material ?? default, by) { Corners = byte.MaxValue, Outcome = ActionRefusal.Nothing };

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -8,18 +9,38 @@ internal sealed partial class Transaction
 {
     private readonly SubjectEffect _subject = new();
 
+    public override bool Knows(string technology) =>
+        (_subject.Progress ?? Player(nameof(Knows)).Progress).Knows(TechnologyNamed(technology).Number);
+
+    public override bool Teach(string technology)
+    {
+        var (progress, taught) = (_subject.Progress ?? Player(nameof(Teach)).Progress, TechnologyNamed(technology));
+        if (progress.Knows(taught.Number))
+            return false;
+
+        _subject.Progress = progress.Gain(taught.Experience) with { Technologies = progress.Technologies | 1UL << taught.Number };
+        return true;
+    }
+
+    private Technology TechnologyNamed(string name)
+    {
+        Count();
+        return Content.TechnologyNamed(name);
+    }
+
     private void CommitPlayer(Player player)
     {
         if (_subject.LingerTicks > 0)
             player.Expose(_subject.LingerTicks);
 
-        var isExchange = _tally != default || _hands.Grabbed is not null || _spawns.Created.Count > 0 ||
+        var isExchange = _tally != default || _hands.Grabbed is not null || _spawns.Created.Count > 0 || _subject.Progress is not null ||
             (_items.AreRead && _items.After != player.Items);
         if (!isExchange && _motion.Destination is null && _components.Block.SequenceEqual(player.Game.Components))
             return;
 
         if (_items.AreRead)
             player.Items = _items.After;
+        player.Progress = _subject.Progress ?? player.Progress;
         player.Game.Components = _components.Block;
         player.Game.Destination ??= _motion.Destination;
         player.Changed = player.Unsaved = true;
@@ -63,7 +84,14 @@ internal sealed partial class Transaction
     {
         public uint LingerTicks { get; set; }
 
-        public override void Reset() => LingerTicks = 0;
+        /// <summary>Null unless a handler has taught the player something.</summary>
+        public Progress? Progress { get; set; }
+
+        public override void Reset()
+        {
+            LingerTicks = 0;
+            Progress = null;
+        }
 
         // A named entity exists only while it has components or items.
         public override void Check(Transaction run)

@@ -84,6 +84,9 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_get_sea(ulong client, out Sea sea);
 
         [DllImport(Library)]
+        public static extern Status ps_get_time(ulong client, out long milliseconds);
+
+        [DllImport(Library)]
         public static extern Status ps_get_others(ulong client, PlayerAvatar* avatars, uint capacity, out uint count);
 
         [DllImport(Library)]
@@ -126,6 +129,12 @@ namespace PlanetarySurvival.Engine
 
         [DllImport(Library)]
         public static extern Status ps_set_terrain_limits(ulong client, in TerrainLimits limits);
+
+        [DllImport(Library)]
+        public static extern Status ps_get_material(ulong client, int number, out TerrainMaterial material);
+
+        [DllImport(Library)]
+        public static extern Status ps_get_field(ulong client, byte[]? name, in Vec3 place, out float value);
 
         [DllImport(Library)]
         public static extern Status ps_raycast(ulong client, in TerrainRay ray, out TerrainHit hit);

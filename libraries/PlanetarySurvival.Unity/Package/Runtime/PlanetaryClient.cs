@@ -58,6 +58,10 @@ namespace PlanetarySurvival.Engine
         /// <summary>All zeros until the player is in the world.</summary>
         public Sea Sea => Checked(ps_get_sea(_handle, out var sea), sea);
 
+        /// <summary>The time that the game's handlers read; null until a server has sent it.</summary>
+        public DateTimeOffset? WorldTime =>
+            Check(ps_get_time(_handle, out var milliseconds)) ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : (DateTimeOffset?)null;
+
         public Statistics Statistics => Checked(ps_get_statistics(_handle, out var statistics), statistics);
 
         /// <summary>Whether lag comes from the server or from the player's link.</summary>
@@ -204,6 +208,12 @@ namespace PlanetarySurvival.Engine
         }
 
         public bool Raycast(in TerrainRay ray, out TerrainHit hit) => Check(ps_raycast(_handle, ray, out hit));
+
+        /// <summary>The material of a vertex or a hit. False for one of a game whose manifest the client lacks.</summary>
+        public bool TryGetMaterial(int number, out TerrainMaterial material) => Check(ps_get_material(_handle, number, out material));
+
+        /// <summary>A field that the game has declared for its planet, such as a biome. It is 0 until the player is in the world.</summary>
+        public float GetField(string name, Vec3 place) => Checked(ps_get_field(_handle, Utf8(name), place, out var value), value);
 
         /// <summary>Ends the client at once.</summary>
         public void Dispose()

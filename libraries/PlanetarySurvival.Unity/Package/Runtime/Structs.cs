@@ -79,6 +79,13 @@ namespace PlanetarySurvival.Engine
         public Placement Surface;
     }
 
+    /// <summary>A terrain material: its colour as 0xRRGGBB in sRGB, and its hardness, which is 16 for stone.</summary>
+    public struct TerrainMaterial
+    {
+        public uint Colour;
+        public int Hardness;
+    }
+
     /// <summary>What one update may bring, and the cores of the meshing thread. Each field is 0 for its default.</summary>
     public struct TerrainLimits
     {

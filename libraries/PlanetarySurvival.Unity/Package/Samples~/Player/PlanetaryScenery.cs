@@ -12,13 +12,6 @@ public sealed class PlanetaryScenery : IDisposable
     private const int SeaRings = 32;
     private const int SeaSectors = 64;
 
-    // By material: stone, sand, soil, iron, coal, copper, ice, titanium.
-    private static readonly Color32[] Colours =
-    {
-        new Color32(128, 128, 128, 255), new Color32(245, 222, 179, 255), new Color32(107, 142, 35, 255), new Color32(160, 82, 45, 255),
-        new Color32(47, 47, 47, 255), new Color32(210, 105, 30, 255), new Color32(224, 255, 255, 255), new Color32(192, 192, 192, 255),
-    };
-
     private readonly Dictionary<uint, MeshFilter> _terrain = new Dictionary<uint, MeshFilter>();
     private readonly PlanetaryClient _client;
     private readonly Material _plain;
@@ -61,9 +54,10 @@ public sealed class PlanetaryScenery : IDisposable
     public void Draw()
     {
         var sea = _client.Sea;
-        if (!_sea)
+        if (!_sea && sea.Radius > 0)
             _sea = BuildSea(sea.Radius);
-        Graphics.DrawMesh(_sea, sea.Surface.ToMatrix(), _water, 0);
+        if (sea.Radius > 0)
+            Graphics.DrawMesh(_sea, sea.Surface.ToMatrix(), _water, 0);
         DrawPlayers(_client.GetOthers());
         DrawPlayers(_client.GetCrowd());
     }
@@ -101,7 +95,14 @@ public sealed class PlanetaryScenery : IDisposable
         var mesh = new Mesh { indexFormat = IndexFormat.UInt32 };
         mesh.SetVertices(Array.ConvertAll(vertices, vertex => vertex.Position.ToUnity()));
         mesh.SetNormals(Array.ConvertAll(vertices, vertex => vertex.Normal.ToUnity()));
-        mesh.SetColors(Array.ConvertAll(vertices, vertex => Colours[vertex.Material % Colours.Length]));
+        var colours = new Color32[16];
+        for (var i = 0; i < colours.Length; i++)
+        {
+            var rgb = _client.TryGetMaterial(i, out var material) ? material.Colour : 0x808080;
+            colours[i] = new Color32((byte)(rgb >> 16), (byte)(rgb >> 8), (byte)rgb, 255);
+        }
+
+        mesh.SetColors(Array.ConvertAll(vertices, vertex => colours[vertex.Material]));
         mesh.SetTriangles(indices, 0);
 
         var filter = new GameObject("Terrain").AddComponent<MeshFilter>();

@@ -1,0 +1,83 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.World.Terrain;
+
+/// <summary>Evaluates single voxels. It keeps the plans of recent chunks, because callers stay in one area. Scratch of one thread.</summary>
+internal sealed class VoxelProbe
+{
+    private const int Chunks = 32;
+
+    [ThreadStatic]
+    private static VoxelProbe? t_mine;
+
+    private readonly Interpreter _interpreter = new(pitch: 1);
+    private readonly Plan[] _plans = [.. Enumerable.Range(0, Chunks + 1).Select(_ => new Plan())];
+    private readonly (ulong Tape, int X, int Y, int Z)?[] _planned = new (ulong, int, int, int)?[Chunks + 1];
+
+    public static VoxelProbe Mine => t_mine ??= new();
+
+    /// <summary>For any caller on this thread, until the next voxel is evaluated.</summary>
+    public BoxBounds Bounds { get; } = new();
+
+    public sbyte DensityOf(Tape tape, int x, int y, int z)
+    {
+        var plan = PlanOf(tape, x, y, z);
+        _interpreter.Run<Lanes1, Voxel>(tape, plan, new Voxel(x, y, z), isFirstOnly: true);
+        byte density = 0;
+        _interpreter.Store<Lanes1>(plan.Results.First, count: 1, ref density);
+        return (sbyte)density;
+    }
+
+    public Material MaterialOf(Tape tape, int x, int y, int z)
+    {
+        var plan = PlanOf(tape, x, y, z);
+        _interpreter.Run<Lanes1, Voxel>(tape, plan, new Voxel(x, y, z));
+        return (Material)_interpreter.ValueOf(plan.Results.Second);
+    }
+
+    /// <summary>Any output, by a plan that holds everywhere.</summary>
+    public float ValueOf(Tape tape, Output output, int x, int y, int z)
+    {
+        var plan = _plans[Chunks];
+        if (_planned[Chunks] != (tape.Key, (int)output, 0, 0))
+            plan.Make(tape, output, output, Bounds, boxes: 0);
+        _planned[Chunks] = (tape.Key, (int)output, 0, 0);
+        _interpreter.Run<Lanes1, Voxel>(tape, plan, new Voxel(x, y, z));
+        return _interpreter.ValueOf(plan.Results.First);
+    }
+
+    private Plan PlanOf(Tape tape, int x, int y, int z)
+    {
+        const int first = -ChunkId.EdgeVoxels;
+        var key = (tape.Key, x & first, y & first, z & first);
+        var slot = (x >> ChunkId.EdgeShift) + 3 * (y >> ChunkId.EdgeShift) + 9 * (z >> ChunkId.EdgeShift) & Chunks - 1;
+        if (_planned[slot] == key)
+            return _plans[slot];
+
+        // All at once, so that nothing is allocated later.
+        foreach (var plan in _plans)
+            plan.Reserve(tape);
+        Bounds.Find(tape, (x & first, y & first, z & first), ChunkId.EdgeVoxels, across: 1, Output.Material);
+        _plans[slot].Make(tape, Output.Density, Output.Material, Bounds, Bounds.All);
+        _planned[slot] = key;
+        return _plans[slot];
+    }
+
+    private readonly struct Voxel(int x, int y, int z) : IVoxels
+    {
+        public int Count => 1;
+
+        public void Fill<T>(Tape tape, in Instruction leaf, ref float values)
+            where T : struct, ILanes<T> => values = leaf.Operation switch
+            {
+                Operation.Noise => tape.Noises[leaf.Item].At(x, y, z),
+                Operation.X => x,
+                Operation.Y => y,
+                Operation.Z => z,
+                Operation.AwayFromPoles => tape.Ramps[leaf.Item].At(x, z),
+                Operation.Middle => new ChunkFrame(tape.RadiusMetres, x, y, z).Height,
+                _ => new ChunkFrame(tape.RadiusMetres, x, y, z).OutwardOf(x, y, z),
+            };
+    }
+}

@@ -1,0 +1,4 @@
+using PlanetarySurvival.GameServer;
+using PlanetarySurvival.PlanetServer;
+
+return await GameServerHost.RunAsync<Highlands>(args);
