@@ -23,7 +23,8 @@ internal static class PlanetEndpoints
 
     private static PlanetReport Describe(Planet planet, Simulation.Simulation simulation) => new(
         planet.Seed, planet.RadiusMetres, planet.WaterMetres, $"{planet.Voxels.Tape.Key:x16}",
-        simulation.Context.Content.Items.Where(item => item.Id.IsMaterial).ToDictionary(item => item.Id.Number, item => $"#{item.Colour:x6}"));
+        simulation.Context.Content.Items.Where(item => item.Id.IsMaterial)
+            .ToDictionary(item => item.Id.Number, item => $"#{item.Colour:x6}"));
 
     private static async Task<IResult> DrawAsync(int face, int level, int x, int y, Planet planet, HttpContext context)
     {

@@ -15,10 +15,12 @@ internal sealed class FriendList(NpgsqlDataSource database, SharedCache cache)
             PlayerListSql.FriendDetails, [(long)player.Value],
             row => (Name: row.GetString(0), Id: new PlayerId((ulong)row.GetInt64(1)), IsMutual: row.GetBoolean(2)), cancellation);
         var servers = await cache.AskAsync(
-            redis => Task.WhenAll(friends.Select(friend => redis.StringGetAsync(CacheKeys.ServerOf(friend.Id)))), Array.Empty<RedisValue>());
+            redis => Task.WhenAll(friends.Select(friend => redis.StringGetAsync(CacheKeys.ServerOf(friend.Id)))),
+            Array.Empty<RedisValue>());
         return new FriendsReply(
             friends.ConvertAll(friend => friend.Name),
-            [.. friends.Select((one, i) => new FriendReply(one.Name, $"{one.Id}", one.IsMutual && servers is not [] ? servers[i].HasValue : null))]);
+            [.. friends.Select(
+                (one, i) => new FriendReply(one.Name, $"{one.Id}", one.IsMutual && servers is not [] ? servers[i].HasValue : null))]);
     }
 }
 

@@ -30,7 +30,8 @@ internal static class PostRoutes
             return problem!;
         if (!MailRoutes.IsKey(key))
             return MailRoutes.BadKey();
-        if (!IsText(body.Message) || (body.Player is null ? !IsText(body.Type) || !IsText(body.Name) : (body.Type ?? body.Name) is not null))
+        if (!IsText(body.Message) ||
+            (body.Player is null ? !IsText(body.Type) || !IsText(body.Name) : (body.Type ?? body.Name) is not null))
             return Problems.Bad("Give a 'message', and either a 'player' or the 'type' and 'name' of a named entity.");
 
         var request = new PostRequest
@@ -65,8 +66,9 @@ internal static class PostRoutes
 
         return await servers.PostAsync(request, cancellation) switch
         {
-            { Outcome: PostOutcome.Accepted } => Results.Json(new PostAnswer(key, IsNew: true), statusCode: StatusCodes.Status201Created),
-            { Outcome: PostOutcome.Repeated } => Results.Json(new PostAnswer(key, IsNew: false)),
+            { Outcome: PostOutcome.Accepted } =>
+                Results.Json(new PostAnswer(key, Repeated: false), statusCode: StatusCodes.Status201Created),
+            { Outcome: PostOutcome.Repeated } => Results.Json(new PostAnswer(key, Repeated: true)),
             { Outcome: PostOutcome.KeyInUse } =>
                 Problems.Of(StatusCodes.Status409Conflict, $"The key {key} has posted something else. Use a new key for each message."),
             { Outcome: PostOutcome.Invalid } refusal => Problems.Bad(refusal.Problem),
@@ -89,5 +91,5 @@ internal sealed record PostBody(
 
 /// <summary>A message that is stored.</summary>
 /// <param name="Key">Its idempotency key.</param>
-/// <param name="IsNew">False if an earlier call has stored it.</param>
-internal sealed record PostAnswer(string Key, bool IsNew);
+/// <param name="Repeated">Whether an earlier call has stored it.</param>
+internal sealed record PostAnswer(string Key, bool Repeated);

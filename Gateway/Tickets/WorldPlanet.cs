@@ -40,11 +40,14 @@ internal sealed class WorldPlanet(NpgsqlDataSource database, TimeProvider time)
                 ? await connection.ReadRowsAsync(WorldSettingsSql.Planet, [], Read, token)
                 : [],
             cancellation);
-        return _known = rows is [var planet] ? new Known(planet, time.GetTimestamp(), known?.Planet == planet ? known?.Parts ?? [] : []) : null;
+        return _known = rows is [var planet]
+            ? new Known(planet, time.GetTimestamp(), known?.Planet == planet ? known?.Parts ?? [] : [])
+            : null;
 
         static PlanetReply? Read(NpgsqlDataReader row) => row.IsDBNull(1)
             ? null
-            : new PlanetReply($"{row.GetInt64(1):x16}", ((ulong)row.GetDecimal(0)).ToString(CultureInfo.InvariantCulture), (int)row.GetInt64(2));
+            : new PlanetReply(
+                $"{row.GetInt64(1):x16}", ((ulong)row.GetDecimal(0)).ToString(CultureInfo.InvariantCulture), (int)row.GetInt64(2));
     }
 
     private sealed record Known(PlanetReply? Planet, long At, ConcurrentDictionary<int, byte[]> Parts);

@@ -17,7 +17,8 @@ internal static class PlanetCommand
         new("--to") { Description = "The output folder. Defaults to the current one.", CustomParser = Arguments.Path };
 
     private static readonly Option<ulong> Seed = new("--seed") { Description = "As Planet:Seed.", DefaultValueFactory = _ => 20261123 };
-    private static readonly Option<int> Radius = new("--radius") { Description = "As Planet:RadiusMetres.", DefaultValueFactory = _ => 8000 };
+    private static readonly Option<int> Radius =
+        new("--radius") { Description = "As Planet:RadiusMetres.", DefaultValueFactory = _ => 8000 };
 
     private static readonly Option<PlayerPlace?> At = new("--at")
     {
@@ -28,7 +29,8 @@ internal static class PlanetCommand
     private static readonly Option<int> Width =
         new("--width") { Description = "The map's width in metres. The cut has a quarter of it.", DefaultValueFactory = _ => 2000 };
 
-    private static readonly Option<string?> Field = new("--field") { Description = "Colours the maps by a field: blue is least, red most." };
+    private static readonly Option<string?> Field =
+        new("--field") { Description = "Colours the maps by a field: blue is least, red most." };
 
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
@@ -44,7 +46,8 @@ internal static class PlanetCommand
             if (width is < 10 or > 2_000_000)
                 throw new CommandException(ExitCode.Usage, "--width must be 10 to 2,000,000 m.");
             if (field is not null && !planet.Fields.Contains(field))
-                throw new CommandException(ExitCode.Usage, $"The planet has no field '{field}'. It has: {string.Join(", ", planet.Fields)}");
+                throw new CommandException(
+                    ExitCode.Usage, $"The planet has no field '{field}'. It has: {string.Join(", ", planet.Fields)}");
 
             var middle = planet.Surface(
                 parsed.GetValue(At) is { } at ? WorldPosition.FromMetres(at.X, at.Y, at.Z) : planet.SpawnPoints.FirstOrDefault());

@@ -39,7 +39,7 @@ internal sealed class PlanetPictures(Planet planet, GameContent content, string?
             axes.Up * planet.RadiusMetres + (axes.Right * (column - edge / 2) + axes.Forward * (edge / 2 - row)) * (metres / edge));
     }
 
-    /// <summary>The vertical plane through the middle row of the map, at one scale in both directions.</summary>
+    /// <summary>The ground under the map's middle row, at one scale in both directions. Each row has one altitude.</summary>
     public Picture Cut(WorldPosition middle, double metres)
     {
         const int width = 800;
@@ -60,7 +60,8 @@ internal sealed class PlanetPictures(Planet planet, GameContent content, string?
         });
         var shares = rock.Index().Where(one => one.Item > 0).OrderByDescending(one => one.Item)
             .Select(one => $"{content.Find((Material)one.Index)!.Name} {100.0 * one.Item / rock.Sum():0.#} %");
-        return new Picture(width, height, rgb, $"{metres:0} by {metres / 2:0} m, with {string.Join(", ", shares.DefaultIfEmpty("no rock"))}");
+        return new Picture(
+            width, height, rgb, $"{metres:0} by {metres / 2:0} m, with {string.Join(", ", shares.DefaultIfEmpty("no rock"))}");
     }
 
     private Picture Surface(int width, int height, Func<int, int, DoubleVector> towards)
@@ -89,7 +90,9 @@ internal sealed class PlanetPictures(Planet planet, GameContent content, string?
 
     private (DoubleVector Place, float Value) Look(DoubleVector direction)
     {
+        // The last step gives the height without the error of rounding to a voxel, which would show as grain.
         var place = direction * SurfaceSearch.MetresRoughly(planet.Voxels, direction);
+        place = direction * (planet.RadiusMetres + (double)planet.Voxels.ValueAt(Output.Height, place));
         return (place, field is null
             ? planet.Voxels.ValueAt(Output.Material, place - direction * 0.5)
             : planet.FieldAt(field, WorldPosition.FromMetres(place.X, place.Y, place.Z)));
@@ -102,7 +105,7 @@ internal sealed class PlanetPictures(Planet planet, GameContent content, string?
         {
             var colour = Vector3.Clamp(colourAt(i % width, i / width), Vector3.Zero, new Vector3(byte.MaxValue));
             for (var channel = 0; channel < 3; channel++)
-                rgb[3 * i + channel] = (byte)colour[channel];
+                rgb[3 * i + channel] = (byte)(colour[channel] + 0.5f);
         });
         return rgb;
     }

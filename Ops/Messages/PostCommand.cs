@@ -23,7 +23,8 @@ internal static class PostCommand
         };
         return command.AskingGateway(errors, async (gateway, parsed, cancellation) =>
         {
-            var (to, name, values) = (parsed.GetRequiredValue(recipient).Trim(), parsed.GetRequiredValue(message), Parse(parsed.GetValue(fields)));
+            var (to, name, values) =
+                (parsed.GetRequiredValue(recipient).Trim(), parsed.GetRequiredValue(message), Parse(parsed.GetValue(fields)));
             var request = to.Split('/', 2) is [var type, var entity]
                 ? new PostRequest(name, values, Player: null, type, entity)
                 : new PostRequest(name, values, to.TrimStart('@'), Type: null, Name: null);
@@ -31,9 +32,9 @@ internal static class PostCommand
             try
             {
                 using var body = JsonContent.Create(request, options: OpsJson.Options);
-                output.Say((await gateway.AskAsync<PostReply>(HttpMethod.Put, $"admin/game/posts/{id}", body, cancellation)).IsNew
-                    ? $"{name} (key {id}) is on its way to {to}."
-                    : $"{name} (key {id}) was posted before, and is not sent again.");
+                output.Say((await gateway.AskAsync<PostReply>(HttpMethod.Put, $"admin/game/posts/{id}", body, cancellation)).Repeated
+                    ? $"{name} (key {id}) was posted before, and is not sent again."
+                    : $"{name} (key {id}) is on its way to {to}.");
             }
             catch (CommandException problem) when (problem.Code == ExitCode.Unreachable)
             {
@@ -48,7 +49,8 @@ internal static class PostCommand
         foreach (var field in fields ?? [])
         {
             if (field.Split('=', 2) is not [var name, var value] || !values.TryAdd(name.Trim(), value))
-                throw new CommandException(ExitCode.Usage, $"'{field}' must be a field and its value, such as Coins=50, and each only once.");
+                throw new CommandException(
+                    ExitCode.Usage, $"'{field}' must be a field and its value, such as Coins=50, and each only once.");
         }
 
         return values;
@@ -57,4 +59,4 @@ internal static class PostCommand
 
 internal sealed record PostRequest(string Message, Dictionary<string, string> Fields, string? Player, string? Type, string? Name);
 
-internal sealed record PostReply(bool IsNew);
+internal sealed record PostReply(bool Repeated);

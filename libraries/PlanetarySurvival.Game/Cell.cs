@@ -40,7 +40,10 @@ public readonly record struct Ground(WorldPosition Place, double HeightMetres, M
     private bool IsDry { get; init; }
 
     internal static Ground On(Planet planet, WorldPosition place, Material material) =>
-        new(place, place.MetresFromCentre - (planet.HasSea ? planet.WaterMetres : planet.RadiusMetres), material) { IsDry = !planet.HasSea };
+        new(place, place.MetresFromCentre - (planet.HasSea ? planet.WaterMetres : planet.RadiusMetres), material)
+        {
+            IsDry = !planet.HasSea,
+        };
 }
 
 /// <summary>

@@ -165,7 +165,8 @@ public sealed partial class GameBuilder
 
     private Stream Resource(string file)
     {
-        var names = _assembly.GetManifestResourceNames().Where(name => name == file || name.EndsWith($".{file}", StringComparison.Ordinal)).ToArray();
+        var names = _assembly.GetManifestResourceNames().Where(name => name == file || name.EndsWith($".{file}", StringComparison.Ordinal))
+            .ToArray();
         return names is [var name] ? _assembly.GetManifestResourceStream(name)! : throw new InvalidOperationException(
             $"{_assembly.GetName().Name} has {names.Length} resources named {file}. Its project needs one <EmbeddedResource Include=\"{file}\" />.");
     }

@@ -145,7 +145,9 @@ public sealed class GameDefinition
         where TGame : IGame, new() => new(new TGame());
 
     /// <summary>Returns the game's planet, which is the standard one unless the game declares its own.</summary>
-    /// <exception cref="InvalidOperationException">The declaration is wrong, unbounded or too costly. The message names the cause.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The declaration is wrong, unbounded or too costly. The message names the cause.
+    /// </exception>
     public Planet CreatePlanet(ulong seed, int radiusMetres)
     {
         var declared = new PlanetBuilder(radiusMetres);

@@ -242,6 +242,7 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
     {
         public static Row Of(RankedPlayer ranked) => new(ranked.Name, ranked.Experience);
 
-        public static Row Of(Friend friend) => new(friend.Name, friend.IsOnline switch { true => 1, false => 0, null => -1 }, friend.Id.Value);
+        public static Row Of(Friend friend) =>
+            new(friend.Name, friend.IsOnline switch { true => 1, false => 0, null => -1 }, friend.Id.Value);
     }
 }

@@ -379,10 +379,13 @@ typedef struct ps_terrain_limits {
 /* Limits the meshes that one update brings, and chooses the cores that build them. It may be called at any time. */
 ps_status ps_set_terrain_limits(ps_client client, const ps_terrain_limits *limits);
 
-typedef struct ps_material { uint32_t colour; /* 0xRRGGBB in sRGB */ int32_t hardness; /* stone has 16 */ } ps_material;
+typedef struct ps_terrain_material {
+    uint32_t colour;  /* 0xRRGGBB in sRGB */
+    int32_t hardness; /* stone has 16 */
+} ps_terrain_material;
 
 /* A material of a vertex or a hit, 0 to 15. Those from 8 on are the game's own: PS_NONE unless the manifest has it. */
-ps_status ps_get_material(ps_client client, int32_t number, ps_material *material);
+ps_status ps_get_material(ps_client client, int32_t number, ps_terrain_material *material);
 
 /* A field that the game has declared for its planet, such as a biome. Returns PS_NONE until the player is in the world. */
 ps_status ps_get_field(ps_client client, const char *name, const ps_vec3 *place, float *value);

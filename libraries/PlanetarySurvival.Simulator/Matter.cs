@@ -10,8 +10,9 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>
-/// Units of each material that are carried, stored, built or lie about, and that edits put into the ground, less those that they took out. Only gathering,
-/// burning coal and some recipes change the sums, and those are left out, so an edit or an item that is lost or doubled shows. What mail and a game's handlers add is subtracted.
+/// Units of each material that are carried, stored, built or lie about, and that edits put into the ground, less those that they took
+/// out. Only gathering, burning coal and some recipes change the sums, and those are left out, so an edit or an item that is lost or
+/// doubled shows. What mail and a game's handlers add is subtracted.
 /// </summary>
 internal sealed class Matter(WholeMesh mesh)
 {

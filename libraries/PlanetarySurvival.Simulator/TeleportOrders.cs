@@ -23,7 +23,8 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         if (player.Role is Role.Builder or Role.Bot || player.Last.Tick == 0 || _open.ContainsKey(player.Id))
             return;
 
-        var place = player.Role == Role.Digger ? ThinWorld.Beside(player.Place.X > 0 ? -3 : 3, mesh.Time.Between(50.0, 70.0), mesh.Game?.Game)
+        var place = player.Role == Role.Digger
+            ? ThinWorld.Beside(player.Place.X > 0 ? -3 : 3, mesh.Time.Between(50.0, 70.0), mesh.Game?.Game)
             : player.Place.Y > 0 ? mesh.Planet.Surface(WorldPosition.FromMetres(mesh.Time.Between(-3.0, 3.0), -ThinWorld.RadiusMetres, 10))
             : default(WorldPosition?);
         Order(player, place);

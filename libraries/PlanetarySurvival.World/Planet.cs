@@ -85,7 +85,8 @@ public sealed class Planet
 
     /// <summary>Creates a planet from the bytes of <see cref="DesignFormat"/>.</summary>
     /// <exception cref="InvalidOperationException">They are damaged, or are those of a later release.</exception>
-    internal static Planet Read(ulong seed, ReadOnlySpan<byte> design) => new(seed, DesignFormat.Read(design), DesignFormat.Fingerprint(design));
+    internal static Planet Read(ulong seed, ReadOnlySpan<byte> design) =>
+        new(seed, DesignFormat.Read(design), DesignFormat.Fingerprint(design));
 
     /// <summary>Returns the value of a declared field at the voxel nearest to a place.</summary>
     /// <exception cref="KeyNotFoundException">The planet has no such field.</exception>

@@ -16,7 +16,8 @@ public sealed class HeightMapFileTests
     [InlineData(2, 3)]
     [InlineData(6, 4)]
     public void A_grey_PNG_keeps_all_16_bits_however_many_channels_it_has(byte colourType, int channels) =>
-        Assert.Equal(Heights, Read("Valley.PNG", Png(Edge, 16, colourType, [.. Heights.SelectMany(one => Enumerable.Repeat(one, channels))])));
+        Assert.Equal(
+            Heights, Read("Valley.PNG", Png(Edge, 16, colourType, [.. Heights.SelectMany(one => Enumerable.Repeat(one, channels))])));
 
     [Fact]
     public void A_RAW_file_may_have_either_byte_order()
@@ -41,7 +42,8 @@ public sealed class HeightMapFileTests
             ("a.tif", [1], "must be a .png, .raw or .r16 file"),
         ];
 
-        Assert.All(cases, one => Assert.Contains(one.Cause, Assert.Throws<InvalidOperationException>(() => Read(one.Name, one.Bytes)).Message));
+        Assert.All(
+            cases, one => Assert.Contains(one.Cause, Assert.Throws<InvalidOperationException>(() => Read(one.Name, one.Bytes)).Message));
     }
 
     [Fact]
@@ -49,7 +51,8 @@ public sealed class HeightMapFileTests
     {
         Assert.Contains("<EmbeddedResource Include=\"hills.png\" />", Refusal(game => game.Planet(_ => game.HeightMap("hills.png"))));
         Assert.Contains("no material 'gold'", Refusal(game => game.Planet(planet => planet.Material = game.MaterialNamed("gold"))));
-        Assert.Contains("has material 9, but the content has no item", Refusal(game => game.Planet(planet => planet.Material = (Material)9)));
+        Assert.Contains(
+            "has material 9, but the content has no item", Refusal(game => game.Planet(planet => planet.Material = (Material)9)));
 
         static string Refusal(Action<GameBuilder> define) =>
             Assert.Throws<InvalidOperationException>(() => new GameDefinition(new InlineGame(define)).CreatePlanet(1, 8000)).Message;

@@ -26,7 +26,8 @@ public sealed class OwnPlanetTests
         Assert.Equal((7, false, planet.Surface(default)), (downloaded.Gravity, downloaded.HasSea, downloaded.Surface(default)));
         plain.Behaviour = Walker.AroundThePole;
         await plain.UntilAsync(client => client.Statistics.Transfers > 0 && client.Inventory[8] > 0, "crosses a border and gathers slate");
-        Assert.InRange(plain.Read(client => client.WorldTime!.Value) - DateTimeOffset.UtcNow, TimeSpan.FromMinutes(-1), TimeSpan.FromMinutes(1));
+        Assert.InRange(
+            plain.Read(client => client.WorldTime!.Value) - DateTimeOffset.UtcNow, TimeSpan.FromMinutes(-1), TimeSpan.FromMinutes(1));
 
         using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync("ada", Walker.Password);

@@ -84,7 +84,8 @@ public sealed partial class TemplateTests : IDisposable
         await using var mesh = _mesh = ChildProcess.Start(Game, [.. Run("AppHost"), "--fresh", "--no-monitoring", "--MeshHost:Ports=free"]);
         try
         {
-            await using var visit = await PlayPage.OpenAsync(new Uri(await UntilPrintedAsync(@"Play +(http\S+)")), browser, "grace", 960, 600);
+            await using var visit =
+                await PlayPage.OpenAsync(new Uri(await UntilPrintedAsync(@"Play +(http\S+)")), browser, "grace", 960, 600);
             await Expect(visit.Page.Locator("#components")).ToContainTextAsync("heat = 45", new() { Timeout = 120_000 });
             var file = Path.Combine(Game, "Rules", "Desert.cs");
             await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace("canyon * 22", "canyon * 23"));

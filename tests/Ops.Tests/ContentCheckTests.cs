@@ -23,7 +23,7 @@ public sealed class ContentCheckTests(BackedUpWorld worlds) : IClassFixture<Back
             (Utf8(new string('a', 300)), "Line 3: .* 300 characters: the limit is 200"),
             (Utf8("Brick"), "Line 3: .* differs from 'brick' only in case"),
             (Utf8(@"\ud800"), "a text that cannot be read"),
-            (Utf8("wool", "1"), "Line 4: .* has 1 as 'number': expected an integer from 256"),
+            (Utf8("wool", "1"), "Line 4: .* has 1 as 'number': expected 8 to 15 for a material"),
             (Utf8("wool", "\"256\""), "Line 4: .* has \"256\" as 'number'"),
             (Utf8("wool", "256.0"), "Line 4: .* has 256.0 as 'number'"),
             (Utf8("wool", "256, \"number\": 256"), "Line 4: .* duplicate field 'number'"),

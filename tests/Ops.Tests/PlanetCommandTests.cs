@@ -25,7 +25,8 @@ public sealed class PlanetCommandTests : IDisposable
     [InlineData("--field", "cold", "no field 'cold'. It has: heat")]
     [InlineData("--radius", "5", "radius must be 1000 to")]
     [InlineData("--width", "0", "--width must be")]
-    public async Task A_mistake_is_named(string option, string value, string cause) => Assert.Contains(cause, (await DrawAsync(option, value)).Errors);
+    public async Task A_mistake_is_named(string option, string value, string cause) =>
+        Assert.Contains(cause, (await DrawAsync(option, value)).Errors);
 
     private Task<OpsRun> DrawAsync(params string[] more) =>
         OpsRun.OfProgramAsync(["game", "planet", typeof(Beach).Assembly.Location, "--class", nameof(Beach), "--to", _folder, .. more]);

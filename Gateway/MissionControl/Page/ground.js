@@ -13,8 +13,10 @@ const SMALLEST_METRES = 500;
 const CELLS_MAX = 128;
 const ZONES_MAX = 48;
 
-// Soil is green from above, as in Play.
-const GRASS = { 2: '#6f8f4e' };
+// Soil is green from above, as in Play. The globe has no sunlight to brighten the others.
+const SOIL = 2;
+const colourOfGround = (material, { colours }) =>
+  (material === SOIL ? new Color('#6f8f4e') : new Color(colours[material] ?? 'grey').multiplyScalar(1.3));
 
 export class Ground {
   group = new Group();
@@ -25,7 +27,7 @@ export class Ground {
 
   constructor(planet) {
     this.planet = planet;
-    this.colours = Array.from({ length: 16 }, (_, material) => new Color(GRASS[material] ?? planet.colours[material] ?? 'grey'));
+    this.colours = Array.from({ length: 16 }, (_, material) => colourOfGround(material, planet));
     this.index = new BufferAttribute(new Uint16Array(squares()), 1);
     this.material = makeMaterial(planet);
   }

@@ -9,7 +9,8 @@ namespace PlanetarySurvival.Client;
 public sealed partial class GatewayClient
 {
     internal async Task<IReadOnlyList<Friend>> GetFriendsAsync(GatewaySession session, CancellationToken cancellation) => Array.ConvertAll(
-        await GetAsync(session, "v1/friends", GatewayJson.Default.FriendsAnswer, answer => answer.Details, cancellation).ConfigureAwait(false),
+        await GetAsync(session, "v1/friends", GatewayJson.Default.FriendsAnswer, answer => answer.Details, cancellation)
+            .ConfigureAwait(false),
         friend => PlayerId.TryParse(friend.Player, out var id)
             ? new Friend(friend.Name, id, friend.IsOnline)
             : throw new GatewayException(GatewayFailure.Malformed, $"The gateway has sent no valid id for the friend {friend.Name}."));

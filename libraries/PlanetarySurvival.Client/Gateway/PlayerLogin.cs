@@ -139,7 +139,8 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
         AskAsync(session => gateway.GetGameAsync(session, cancellation), cancellation);
 
     internal Task<World.Planet> GetPlanetAsync(PlanetAnswer planet, CancellationToken cancellation) => gateway.Planet.GetAsync(
-        planet, part => AskAsync(session => gateway.GetPlanetPartAsync(session, planet.Id, part, cancellation), cancellation), cancellation);
+        planet, part => AskAsync(session => gateway.GetPlanetPartAsync(session, planet.Id, part, cancellation), cancellation),
+        cancellation);
 
     internal Task<GameTicket> RequestTicketAsync(TicketRequest wanted, CancellationToken cancellation = default) =>
         AskAsync(session => gateway.RequestTicketAsync(session, wanted, cancellation), cancellation);

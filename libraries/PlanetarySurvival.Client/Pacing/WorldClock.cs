@@ -5,7 +5,9 @@ namespace PlanetarySurvival.Client.Pacing;
 /// <summary>Follows the world's time between the servers' messages.</summary>
 internal sealed class WorldClock
 {
-    /// <summary>A message that seems older by more than this shows that the world's clock was held back, and not that it came late.</summary>
+    /// <summary>
+    /// A message that seems older by more than this shows that the world's clock was held back, and not that it came late.
+    /// </summary>
     private static readonly TimeSpan LateMax = TimeSpan.FromSeconds(3);
 
     // The world's time when the client's was 0.

@@ -16,7 +16,8 @@ internal static class Refusals
         DenyReason.None => new(ProblemReason.ServerGone, $"{beginning}: the connection failed."),
         DenyReason.Version => new(
             ProblemReason.UpdateNeeded,
-            $"{beginning}: it does not support protocol version {ProtocolLimits.Version}, or requires a game or planet that this client lacks; update the game."),
+            $"{beginning}: it does not support protocol version {ProtocolLimits.Version}, or requires a game or planet that this " +
+            "client lacks; update the game."),
         DenyReason.Malformed => new(ProblemReason.UpdateNeeded, $"{beginning}: it could not parse the request; update the game."),
         DenyReason.TicketInvalid => new(ProblemReason.TicketRefused, $"{beginning}: the ticket is not valid for this mesh."),
         DenyReason.TicketExpired => new(ProblemReason.TicketRefused, $"{beginning}: the ticket has expired."),

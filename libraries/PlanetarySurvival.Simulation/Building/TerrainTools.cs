@@ -43,7 +43,8 @@ internal sealed class TerrainTools(
 
         _changes.Clear();
         var before = gained.Total;
-        var outcome = TerrainEdits.Dig(terrain.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes, content: context.Content);
+        var outcome =
+            TerrainEdits.Dig(terrain.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes, content: context.Content);
         unearned = _fills.Take(ball.From, gained.Total - before);
         return Finish(region, ball, outcome);
     }

@@ -84,7 +84,8 @@ internal readonly struct Steering(Footing footing, Route route, uint tick)
         var rise = Math.Max(0, route.Waypoint.Feet.Length - feet.Length);
         var seconds = (jump + Math.Sqrt(Math.Max(0, jump * jump - 2 * gravity * rise))) / gravity;
         var way = Footing.Level(feet, route.Waypoint.Feet);
-        route.JumpMetresPerSecond = Math.Clamp(way.Length / seconds, Math.Min(1, gravity / StandardPlanet.Gravity), Propulsion.RunMetresPerSecond);
+        route.JumpMetresPerSecond =
+            Math.Clamp(way.Length / seconds, Math.Min(1, gravity / StandardPlanet.Gravity), Propulsion.RunMetresPerSecond);
         body = body with { Velocity = (way.NormalizedOr(default) * route.JumpMetresPerSecond.Value).ToSingle() };
         gait = gait with { Jumps = true };
     }

@@ -1,6 +1,8 @@
 namespace PlanetarySurvival.Storage;
 
-/// <summary>The statements on <c>world_settings</c>, <c>planet_parts</c>, <c>world_content</c>, <c>game_builds</c> and <c>server_games</c>.</summary>
+/// <summary>
+/// The statements on <c>world_settings</c>, <c>planet_parts</c>, <c>world_content</c>, <c>game_builds</c> and <c>server_games</c>.
+/// </summary>
 public static class WorldSettingsSql
 {
     public const string Read = "SELECT seed, radius_metres, generator_version, format_version, planet_fingerprint FROM world_settings";

@@ -67,7 +67,8 @@ internal sealed class ContentEntry
     };
 
     public uint Colour(string field) =>
-        Word(field).Trim().TrimStart('#') is { Length: 6 } digits && uint.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var colour)
+        Word(field).Trim().TrimStart('#') is { Length: 6 } digits &&
+            uint.TryParse(digits, NumberStyles.AllowHexSpecifier, null, out var colour)
             ? colour
             : throw Wrong($"must have a colour such as \"#c8a165\" in '{field}'", field);
 

@@ -133,9 +133,11 @@ internal sealed class ContentReader(GameContent? basis, string file)
     private ItemKind ReadItem(ContentEntry entry)
     {
         var id = new ItemId((ushort)entry.Number("number", 0, ushort.MaxValue));
-        if (id.Number >= (basis is null ? Inventory.ItemCount : Item.MaterialsMax) && !id.IsInBag)
+        if (!id.IsInBag &&
+            (basis is null ? id.Number >= Inventory.ItemCount : id.Number is < Inventory.MaterialCount or >= Item.MaterialsMax))
         {
-            var low = basis is null ? $"0 to {Inventory.ItemCount - 1}" : $"{Inventory.MaterialCount} to {Item.MaterialsMax - 1} for a material";
+            var low = basis is null ? $"0 to {Inventory.ItemCount - 1}"
+                : $"{Inventory.MaterialCount} to {Item.MaterialsMax - 1} for a material";
             throw entry.Wrong($"has {id} as 'number': expected {low}, or {ItemId.BagMin} to {ushort.MaxValue}", "number");
         }
 

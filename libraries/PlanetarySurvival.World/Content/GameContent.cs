@@ -66,7 +66,8 @@ public sealed class GameContent
     ];
 
     /// <summary>
-    /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range, duplicates, and
+    /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range,
+    /// duplicates, and
     /// cyclic technology prerequisites.
     /// </summary>
     /// <param name="json">JSON in the format of <c>Content/items.json</c>. Comments and trailing commas are allowed.</param>

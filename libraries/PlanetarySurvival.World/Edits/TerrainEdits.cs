@@ -77,10 +77,12 @@ internal static class TerrainEdits
     /// <summary>
     /// Whether <see cref="Dig"/> would yield any material. One that yields none may still change densities near the brush. This call changes nothing.
     /// </summary>
-    public static bool WouldDig(VoxelField field, in TerrainBrush brush, byte strength, RegionId part = default, GameContent? content = null)
+    public static bool WouldDig(
+        VoxelField field, in TerrainBrush brush, byte strength, RegionId part = default, GameContent? content = null)
     {
         var gained = default(MaterialAmounts);
-        return WouldMoveMaterial(new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], null, content), brush, part);
+        return WouldMoveMaterial(
+            new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], null, content), brush, part);
     }
 
     /// <summary>

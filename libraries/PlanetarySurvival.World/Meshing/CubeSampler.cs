@@ -50,12 +50,14 @@ internal sealed class CubeSampler<T> : CubeSampler
     private int _level;
     private Output _output;
     private int _edgeCount;
+    private float _caveDepthMetres;
 
     // The boxes that the waiting voxels or edges are in.
     private ulong _boxes;
 
     public override void Sample(Planet planet, (int X, int Y, int Z) origin, int level, bool hasCaves, sbyte[] density)
     {
+        _caveDepthMetres = _tape == planet.Voxels.Tape ? _caveDepthMetres : FindCaveDepth(planet.Voxels.Tape);
         _tape = planet.Voxels.Tape;
         _density = density;
         _origin = origin;
@@ -71,6 +73,22 @@ internal sealed class CubeSampler<T> : CubeSampler
     {
         var crossing = _crossings[3 * index + axis];
         return (crossing & (1 << UnitsBits) - 1, (Material)(crossing >> UnitsBits));
+    }
+
+    // A depth from which there is only rock anywhere on the planet; infinite if caves have no such limit.
+    private float FindCaveDepth(Tape tape)
+    {
+        const int reach = BoundsCheck.VoxelsMax;
+        for (var metres = 4f; metres < 4000; metres *= 1.1f)
+        {
+            _bounds.Find(tape, (-reach, -reach, -reach), 2 * reach, across: 1, Output.Depth);
+            _bounds.Low(tape[Output.Depth]) = metres;
+            _bounds.Extend(tape, Output.Caves);
+            if (_bounds.AtLeast(tape[Output.Caves], VoxelDensity.Max) != 0)
+                return metres + 1;
+        }
+
+        return float.PositiveInfinity;
     }
 
     private void SamplePart(int i, int j, int k)
@@ -89,9 +107,8 @@ internal sealed class CubeSampler<T> : CubeSampler
             {
                 var box = BitOperations.TrailingZeroCount(left);
                 var height = _tape[Output.Height];
-                var rockSquare = (rock >> box & 1) != 0 ? long.MaxValue
-                    : (solid >> box & 1) != 0 ? SquareAt(_bounds.Low(height, box) - VoxelDensity.SaturatedMetres)
-                    : 0;
+                var rockMetres = (solid >> box & 1) != 0 ? VoxelDensity.SaturatedMetres : _caveDepthMetres;
+                var rockSquare = (rock >> box & 1) != 0 ? long.MaxValue : SquareAt(_bounds.Low(height, box) - rockMetres);
                 SampleBox(box, rockSquare, (air >> box & 1) != 0 ? -1 : SquareAt(_bounds.High(height, box) + VoxelDensity.SaturatedMetres));
             }
 

@@ -55,7 +55,7 @@ internal static class BoundsCheck
                 {
                     var metres = isTooHigh ? bounds.High(height, box) : bounds.Low(height, box);
                     throw new InvalidOperationException(
-                        $"The planet is unbounded: its Height may reach {metres:0} m, but must stay within {limit} m of 0, half its radius.");
+                        $"The planet is unbounded: its Height may reach {metres:0} m, but must stay within {limit} m of 0.");
                 }
 
                 open.Push((bounds.OriginOf(box), edge));

@@ -69,22 +69,10 @@ internal sealed class BoxBounds
         (_origin.X + (box & 3) * _edge, _origin.Y + (box >> 2 & 3) * _edge, _origin.Z + (box >> 4) * _edge);
 
     /// <summary>The boxes in which a step is never less than a value.</summary>
-    public ulong AtLeast(int step, float value)
-    {
-        var greater = 0UL;
-        for (var i = 0; i < _count; i += Lanes4.Count)
-            greater |= (ulong)Lanes4.Greater(Lanes4.Of(value), Lanes4.Load(ref Low(step), i)) << i;
-        return All & ~greater;
-    }
+    public ulong AtLeast(int step, float value) => Within(step, value, float.PositiveInfinity);
 
     /// <summary>The boxes in which a step is never more than a value.</summary>
-    public ulong AtMost(int step, float value)
-    {
-        var greater = 0UL;
-        for (var i = 0; i < _count; i += Lanes4.Count)
-            greater |= (ulong)Lanes4.Greater(Lanes4.Load(ref High(step), i), Lanes4.Of(value)) << i;
-        return All & ~greater;
-    }
+    public ulong AtMost(int step, float value) => Within(step, float.NegativeInfinity, value);
 
     /// <summary>Whether a step has this value throughout some boxes.</summary>
     public bool Is(int step, float value, ulong boxes)
@@ -110,6 +98,18 @@ internal sealed class BoxBounds
         }
 
         return true;
+    }
+
+    private ulong Within(int step, float least, float most)
+    {
+        var beyond = 0UL;
+        for (var i = 0; i < _count; i += Lanes4.Count)
+        {
+            var values = Load<Lanes4>(step, i);
+            beyond |= (ulong)(Lanes4.Greater(Lanes4.Of(least), values.Low) | Lanes4.Greater(values.High, Lanes4.Of(most))) << i;
+        }
+
+        return All & ~beyond;
     }
 
     private void Bound<T>(Tape tape, int index)

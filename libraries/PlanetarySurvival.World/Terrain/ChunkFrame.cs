@@ -45,8 +45,6 @@ internal readonly struct ChunkFrame
         return terms * (T.Of(1) + q * (T.Of(-0.5f) + q * (T.Of(0.5f) + q * T.Of(-0.625f))));
     }
 
-    public float OutwardOf(int x, int y, int z) => Outward<Lanes1>(new(TermsOf(x, y, z)), new(PerMiddleMetres)).Value;
-
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public float TermsOf(int x, int y, int z) => TermX(x & 31) + (TermY(y & 31) + TermZ(z & 31));
 

@@ -128,7 +128,8 @@ internal sealed class ChunkGenerator
         where T : struct, ILanes<T>
     {
         var first = _row.Span;
-        first.Fill(leaf.Operation == Operation.Y ? _origin.Y + firstRow : leaf.Operation == Operation.Z ? _origin.Z + plane : _frame.Height);
+        first.Fill(
+            leaf.Operation == Operation.Y ? _origin.Y + firstRow : leaf.Operation == Operation.Z ? _origin.Z + plane : _frame.Height);
         for (var i = 0; i < Edge && leaf.Operation is Operation.X or Operation.AwayFromPoles; i++)
             first[i] = leaf.Operation == Operation.X ? _origin.X + i : tape.Ramps[leaf.Item].At(_origin.X + i, _origin.Z + plane);
 

@@ -13,7 +13,8 @@ namespace PlanetarySurvival.World.Terrain;
 ///    1  the count of fields, and for each its name (1 + n)
 ///  2*n  the nodes of the six outputs, and of the fields
 ///    1  the count of maps, and for each: Width (2), Height (2), then the low byte of each pixel's residual, then the high bytes
-/// </code>A residual is the pixel less (left + above - above left), plus 128. Neighbours beyond the map are 0. That compresses well.</remarks>
+/// </code>A residual is the pixel less (left + above - above left), plus 128. Neighbours beyond the map are 0. That compresses
+/// well.</remarks>
 internal static class DesignFormat
 {
     public const int BytesMax = 2 * PlanetDesign.PixelsMax + OtherBytesMax;

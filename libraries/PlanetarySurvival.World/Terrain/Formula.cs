@@ -73,7 +73,9 @@ public sealed class Formula
     /// <summary>Holds where the left value is less.</summary>
     public static Condition operator <(Formula left, Formula right) => new(right - left);
 
-    /// <summary>Gradient noise in three dimensions, which the world's seed varies. Most values are within half the amplitude of 0.</summary>
+    /// <summary>
+    /// Gradient noise in three dimensions, which the world's seed varies. Most values are within half the amplitude of 0.
+    /// </summary>
     /// <param name="layer">Any number. The same layer and size give the same noise. The standard planet uses 1 to 18.</param>
     /// <param name="metres">The size of its features, 5 to 1,000,000. It is rounded to 6.25 m times a power of two.</param>
     /// <param name="amplitude">No value is further from 0 than 1.04 times this.</param>
@@ -94,7 +96,9 @@ public sealed class Formula
     /// <summary>The greater value.</summary>
     public static Formula Max(Formula left, Formula right) => new(Operation.Max, left, right);
 
-    /// <summary>One value where a condition holds, and another elsewhere. In a height this makes a wall; <see cref="Mix"/> blends.</summary>
+    /// <summary>
+    /// One value where a condition holds, and another elsewhere. In a height this makes a wall; <see cref="Mix"/> blends.
+    /// </summary>
     public static Formula Where(Condition condition, Formula then, Formula otherwise) =>
         new(Operation.Where, condition.Excess, then, otherwise);
 

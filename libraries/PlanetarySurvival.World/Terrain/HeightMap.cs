@@ -16,7 +16,8 @@ public sealed class HeightMap
     public HeightMap(int width, int height, ReadOnlySpan<ushort> pixels)
     {
         if (width is < 2 or > EdgeMax || height is < 2 or > EdgeMax || pixels.Length != width * height)
-            throw new ArgumentException($"A height map has {pixels.Length} pixels for {width} by {height}: expected edges of 2 to {EdgeMax}.");
+            throw new ArgumentException(
+                $"A height map has {pixels.Length} pixels for {width} by {height}: expected edges of 2 to {EdgeMax}.");
 
         Width = width;
         Height = height;
@@ -87,7 +88,8 @@ public sealed class HeightMap
                 var a = row * fine.Width + column;
                 var b = column + 1 < fine.Width ? a + 1 : a;
                 lowest[i] = Math.Min(Math.Min(fine.Lowest[a], fine.Lowest[b]), Math.Min(fine.Lowest[a + below], fine.Lowest[b + below]));
-                highest[i] = Math.Max(Math.Max(fine.Highest[a], fine.Highest[b]), Math.Max(fine.Highest[a + below], fine.Highest[b + below]));
+                highest[i] =
+                    Math.Max(Math.Max(fine.Highest[a], fine.Highest[b]), Math.Max(fine.Highest[a + below], fine.Highest[b + below]));
             }
         }
 

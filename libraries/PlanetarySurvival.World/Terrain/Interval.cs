@@ -82,7 +82,8 @@ internal readonly struct Interval<T>(T low, T high)
     {
         var jumps = Arithmetic<T>.Round(a.High) - Arithmetic<T>.Round(a.Low);
         return new(
-            Arithmetic<T>.Where(jumps, T.Of(-0.5f), Arithmetic<T>.Wrap(a.Low)), Arithmetic<T>.Where(jumps, T.Of(0.5f), Arithmetic<T>.Wrap(a.High)));
+            Arithmetic<T>.Where(jumps, T.Of(-0.5f), Arithmetic<T>.Wrap(a.Low)),
+            Arithmetic<T>.Where(jumps, T.Of(0.5f), Arithmetic<T>.Wrap(a.High)));
     }
 
     // Across one jump from 0.5 to -0.5, the value rises from the low end and then falls to the high one.

@@ -25,7 +25,8 @@ internal sealed class NodeList(Formula height)
         }
 
         if (Math.Max(nesting, Nodes.Count) >= PlanetDesign.NodesMax)
-            throw new InvalidOperationException($"The planet is too costly: it has more than {PlanetDesign.NodesMax} operations and numbers.");
+            throw new InvalidOperationException(
+                $"The planet is too costly: it has more than {PlanetDesign.NodesMax} operations and numbers.");
         if (formula.Map is { } added && !Maps.Contains(added))
             Maps.Add(added);
 

@@ -34,9 +34,9 @@ internal sealed class NoiseBlock
         where T : struct, ILanes<T>
     {
         _columns = points + 2 * T.Count - 1 & -2 * T.Count;
-        _x.Fill(layer, origin.X + layer.OffsetX, points, stride);
-        _y.Fill(layer, origin.Y + layer.OffsetY, points, stride);
-        _z.Fill(layer, origin.Z + layer.OffsetZ, points, stride);
+        _x.Fill(layer, origin.X + layer.Offset.X, points, stride);
+        _y.Fill(layer, origin.Y + layer.Offset.Y, points, stride);
+        _z.Fill(layer, origin.Z + layer.Offset.Z, points, stride);
 
         ref var line = ref _lines.First;
         for (var k = 0; k < _z.Cells + 1; k++)

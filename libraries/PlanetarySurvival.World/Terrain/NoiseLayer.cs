@@ -47,9 +47,7 @@ internal sealed class NoiseLayer
 
         // Whole chunks for a cell that is larger than one, so that a chunk lies in one cell; half a cell for the others.
         var bits = Mix(_seed);
-        OffsetX = Offset((int)bits);
-        OffsetY = Offset((int)(bits >> 20));
-        OffsetZ = Offset((int)(bits >> 40));
+        Offset = (Shift((int)bits), Shift((int)(bits >> 20)), Shift((int)(bits >> 40)));
 
         void SetGradients(int axis, float[] edges)
         {
@@ -57,7 +55,7 @@ internal sealed class NoiseLayer
                 _gradients[4 * i + axis] = edges[i] * amplitude;
         }
 
-        int Offset(int random) => cellShift > 5 ? (random & ((1 << (cellShift - 5)) - 1)) << 5 : 1 << (cellShift - 1);
+        int Shift(int random) => cellShift > 5 ? (random & ((1 << (cellShift - 5)) - 1)) << 5 : 1 << (cellShift - 1);
     }
 
     /// <summary>The edge of a cell is 2 to this power, in voxels.</summary>
@@ -70,13 +68,7 @@ internal sealed class NoiseLayer
     public float InverseEdge { get; }
 
     /// <summary>Voxels that the lattice is moved by.</summary>
-    public int OffsetX { get; }
-
-    /// <summary>Voxels that the lattice is moved by.</summary>
-    public int OffsetY { get; }
-
-    /// <summary>Voxels that the lattice is moved by.</summary>
-    public int OffsetZ { get; }
+    public (int X, int Y, int Z) Offset { get; }
 
     /// <summary>The gradient at a corner of the lattice, times the amplitude.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -94,36 +86,7 @@ internal sealed class NoiseLayer
         return (3 * CurvatureMax / 8 * edge * edge + rounding) * (Magnitude / ValueMax);
     }
 
-    /// <summary>The value at a voxel: the same operations in the same order as <see cref="NoiseBlock"/>, so the same bits.</summary>
-    public float At(int x, int y, int z)
-    {
-        (x, y, z) = (x + OffsetX, y + OffsetY, z + OffsetZ);
-        var mask = (1 << CellShift) - 1;
-        var (cellX, cellY, cellZ) = (x >> CellShift, y >> CellShift, z >> CellShift);
-        var (fx, fy, fz) = ((x & mask) * InverseEdge, (y & mask) * InverseEdge, (z & mask) * InverseEdge);
-        var (sx, sz) = (NoiseText.Fade(new Lanes1(fx)), new Lanes1(NoiseText.Fade(fz)));
-
-        var low = Line(cellY);
-        var high = Line(cellY + 1);
-        return NoiseText.AlongY(low.Value, low.SlopeY, high.Value, high.SlopeY, new Lanes1(fy), new Lanes1(NoiseText.Fade(fy))).Value;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        (Lanes1 Value, Lanes1 SlopeY) Line(int cell)
-        {
-            var near = NoiseText.AlongX(Corner(cellX, cell, cellZ), Corner(cellX + 1, cell, cellZ), new Lanes1(fx), sx);
-            var far = NoiseText.AlongX(Corner(cellX, cell, cellZ + 1), Corner(cellX + 1, cell, cellZ + 1), new Lanes1(fx), sx);
-            return NoiseText.AlongZ(near, far, new Lanes1(fz), sz);
-        }
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        NoiseText.Three<Lanes1> Corner(int i, int j, int k)
-        {
-            var (gx, gy, gz) = Gradient(i, j, k);
-            return new(new Lanes1(gx), new Lanes1(gy), new Lanes1(gz));
-        }
-    }
-
-    /// <summary>The same bits for each voxel of a list.</summary>
+    /// <summary>The value at each voxel of a list, by the operations of <see cref="NoiseBlock"/> in their order.</summary>
     /// <param name="voxels">Where.</param>
     /// <param name="values">Has room for <see cref="VoxelList.PaddedCapacity"/> floats.</param>
     public void At<T>(VoxelList voxels, ref float values)
@@ -132,9 +95,9 @@ internal sealed class NoiseLayer
         var shift = CellShift;
         var mask = (1 << shift) - 1;
         var (x, y, z) = voxels.Origin;
-        x += OffsetX;
-        y += OffsetY;
-        z += OffsetZ;
+        x += Offset.X;
+        y += Offset.Y;
+        z += Offset.Z;
         var firstHash = Hash(x >> shift, y >> shift, z >> shift);
         var inFirstCell = VoxelList.Pack(x & mask, y & mask, z & mask);
         var cellBits = ~VoxelList.Pack(mask, mask, mask);
@@ -148,7 +111,15 @@ internal sealed class NoiseLayer
 
             var (cellX, cellY, cellZ) = VoxelList.Unpack(cell);
             var hash = firstHash + FactorX * (uint)(cellX >> shift) + FactorY * (uint)(cellY >> shift) + FactorZ * (uint)(cellZ >> shift);
-            InCell(voxels, start, end, hash, T.Of((x & mask) - cellX), T.Of((y & mask) - cellY), T.Of((z & mask) - cellZ), ref values);
+            var origin = ((x & mask) - cellX, (y & mask) - cellY, (z & mask) - cellZ);
+
+            // Few voxels share a cell of a fine layer, and wider vectors would stay empty.
+            if (T.Count > 1 && end - start > Lanes4.Count)
+                InCell<T>(voxels, start, end, hash, origin, ref values);
+            else if (T.Count > 1 && end - start > 1)
+                InCell<Lanes4>(voxels, start, end, hash, origin, ref values);
+            else
+                InCell<Lanes1>(voxels, start, end, hash, origin, ref values);
         }
     }
 
@@ -162,8 +133,8 @@ internal sealed class NoiseLayer
     }
 
     // The list's origin is given relative to the cell. What the last vector writes beyond the end, the next cell's first overwrites.
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void InCell<T>(VoxelList voxels, int start, int end, ulong hash, T originX, T originY, T originZ, ref float values)
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void InCell<T>(VoxelList voxels, int start, int end, ulong hash, (int X, int Y, int Z) origin, ref float values)
         where T : struct, ILanes<T>
     {
         ref var g000 = ref GradientOf(hash);
@@ -177,13 +148,13 @@ internal sealed class NoiseLayer
         var inverse = T.Of(InverseEdge);
         for (var i = start; i < end; i += T.Count)
         {
-            var fx = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.X), i) + originX) * inverse;
-            var fz = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.Z), i) + originZ) * inverse;
+            var fx = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.X), i) + T.Of(origin.X)) * inverse;
+            var fz = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.Z), i) + T.Of(origin.Z)) * inverse;
             var sx = NoiseText.Fade(fx);
             var sz = NoiseText.Fade(fz);
             var low = NoiseText.AlongZ(AlongX(ref g000, ref g100, fx, sx), AlongX(ref g001, ref g101, fx, sx), fz, sz);
             var high = NoiseText.AlongZ(AlongX(ref g010, ref g110, fx, sx), AlongX(ref g011, ref g111, fx, sx), fz, sz);
-            var fy = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.Y), i) + originY) * inverse;
+            var fy = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.Y), i) + T.Of(origin.Y)) * inverse;
             T.Store(NoiseText.AlongY(low.Value, low.SlopeY, high.Value, high.SlopeY, fy, NoiseText.Fade(fy)), ref values, i);
         }
     }

@@ -79,7 +79,8 @@ public sealed class PlanetBuilder
         var (halfWidth, halfHeight) = ((map.Width - 1) / 2.0, (map.Height - 1) / 2.0);
         var pixelMetres = widthMetres / (map.Width - 1);
         if (!(widthMetres >= 1 && Math.Max(halfWidth, halfHeight) * pixelMetres <= RadiusMetres + 0.001))
-            throw new ArgumentOutOfRangeException(nameof(widthMetres), widthMetres, $"A map's edges must be 1 to {2 * RadiusMetres} m long.");
+            throw new ArgumentOutOfRangeException(
+                nameof(widthMetres), widthMetres, $"A map's edges must be 1 to {2 * RadiusMetres} m long.");
 
         var middle = DoubleVector.From(centre).NormalizedOr(new DoubleVector(0, 1, 0)) * RadiusMetres;
         var (right, up, forward) = Shape.Local(WorldPosition.FromMetres(middle.X, middle.Y, middle.Z));

@@ -67,7 +67,8 @@ internal sealed class PlanetDesign
         var caves = Formula.Max((planet.Caves ?? VoxelDensity.SaturatedMetres) * VoxelDensity.UnitsPerMetre, (int)VoxelDensity.Min);
         var fields = planet.Fields.OrderBy(field => field.Key, StringComparer.Ordinal).ToArray();
         Formula[] formulas =
-            [planet.Height, Formula.Depth, ground, caves, Formula.Min(ground, caves), planet.Material, .. fields.Select(field => field.Value)];
+            [planet.Height, Formula.Depth, ground, caves, Formula.Min(ground, caves), planet.Material,
+                .. fields.Select(field => field.Value)];
         Require(Array.IndexOf(formulas, null) < 0, "has null as its Height, its Material or a field");
 
         var list = new NodeList(planet.Height);
@@ -91,7 +92,8 @@ internal sealed class PlanetDesign
         foreach (var name in Fields)
         {
             Require(
-                name.Length > 0 && name == name.Trim() && !name.Any(char.IsControl) && Encoding.UTF8.GetByteCount(name) <= FieldNameBytesMax,
+                name.Length > 0 && name == name.Trim() && !name.Any(char.IsControl) &&
+                    Encoding.UTF8.GetByteCount(name) <= FieldNameBytesMax,
                 $"has the field '{name}': expected a name of 1 to {FieldNameBytesMax} bytes, without white space around it");
         }
 

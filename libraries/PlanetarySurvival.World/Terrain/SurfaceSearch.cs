@@ -14,7 +14,9 @@ internal static class SurfaceSearch
     private const int StepsRoughly = 6;
     private const double RoughMetres = 0.3;
 
-    /// <summary>Metres from the centre to the highest ground in a direction of length 1; half the radius if there is none above that.</summary>
+    /// <summary>
+    /// Metres from the centre to the highest ground in a direction of length 1; half the radius if there is none above that.
+    /// </summary>
     public static double Metres(VoxelSource voxels, DoubleVector direction)
     {
         var cell = new BaseCell(voxels);
@@ -46,7 +48,9 @@ internal static class SurfaceSearch
         return lowest;
     }
 
-    /// <summary>About as many metres, without caves and below overhangs. Each step goes as far up or down as there is rock or air.</summary>
+    /// <summary>
+    /// About as many metres, without caves and below overhangs. Each step goes as far up or down as there is rock or air.
+    /// </summary>
     public static double MetresRoughly(VoxelSource voxels, DoubleVector direction)
     {
         double radius = voxels.Tape.RadiusMetres;

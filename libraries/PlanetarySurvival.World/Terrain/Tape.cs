@@ -8,7 +8,8 @@ namespace PlanetarySurvival.World.Terrain;
 /// <param name="Item">The index of its noise, ramp or map in the tape.</param>
 /// <param name="Scale">1 for a step without operands.</param>
 /// <param name="Offset">0 for a step without operands, except that a constant has its value here.</param>
-internal readonly record struct Step(Operation Operation, int A = -1, int B = -1, int C = -1, int Item = 0, float Scale = 1, float Offset = 0);
+internal readonly record struct Step(
+    Operation Operation, int A = -1, int B = -1, int C = -1, int Item = 0, float Scale = 1, float Offset = 0);
 
 /// <summary>
 /// A design compiled for one seed: its steps, in the order of the outputs that need them. A product or sum with a constant becomes part
@@ -49,7 +50,8 @@ internal sealed class Tape
             }
 
             stepOf[i] = steps.Count;
-            steps.Add(source >= 0 ? new Step(Operation.Copy, stepOf[source], Scale: scale, Offset: offset) : Compile(nodes, i, stepOf, seed));
+            steps.Add(
+                source >= 0 ? new Step(Operation.Copy, stepOf[source], Scale: scale, Offset: offset) : Compile(nodes, i, stepOf, seed));
         }
 
         Steps = [.. steps];

@@ -17,11 +17,4 @@ internal static class VoxelDensity
 
     /// <summary>Rock, 1.98 m or more from air.</summary>
     public const sbyte Max = 127;
-
-    /// <summary>Converts metres to a density, rounding half away from zero and clamping to the range.</summary>
-    public static sbyte FromMetres(double metres)
-    {
-        var units = metres * UnitsPerMetre;
-        return units >= Max ? Max : units <= Min ? Min : (sbyte)(units >= 0 ? units + 0.5 : units - 0.5);
-    }
 }

@@ -3,17 +3,21 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.World.Terrain;
 
-/// <summary>Evaluates single voxels. It keeps the plans of recent chunks, because callers stay in one area. Scratch of one thread.</summary>
+/// <summary>
+/// Evaluates single voxels. It keeps the plans of recent chunks, because callers stay in one area. Scratch of one thread.
+/// </summary>
 internal sealed class VoxelProbe
 {
     private const int Chunks = 32;
+    private const int Outputs = 8;
 
     [ThreadStatic]
     private static VoxelProbe? t_mine;
 
     private readonly Interpreter _interpreter = new(pitch: 1);
-    private readonly Plan[] _plans = [.. Enumerable.Range(0, Chunks + 1).Select(_ => new Plan())];
-    private readonly (ulong Tape, int X, int Y, int Z)?[] _planned = new (ulong, int, int, int)?[Chunks + 1];
+    private readonly VoxelList _voxel = new();
+    private readonly Plan[] _plans = [.. Enumerable.Range(0, Chunks + Outputs).Select(_ => new Plan())];
+    private readonly (ulong Tape, int X, int Y, int Z)?[] _planned = new (ulong, int, int, int)?[Chunks + Outputs];
 
     public static VoxelProbe Mine => t_mine ??= new();
 
@@ -23,7 +27,7 @@ internal sealed class VoxelProbe
     public sbyte DensityOf(Tape tape, int x, int y, int z)
     {
         var plan = PlanOf(tape, x, y, z);
-        _interpreter.Run<Lanes1, Voxel>(tape, plan, new Voxel(x, y, z), isFirstOnly: true);
+        Run(tape, plan, (x, y, z), isFirstOnly: true);
         byte density = 0;
         _interpreter.Store<Lanes1>(plan.Results.First, count: 1, ref density);
         return (sbyte)density;
@@ -32,18 +36,19 @@ internal sealed class VoxelProbe
     public Material MaterialOf(Tape tape, int x, int y, int z)
     {
         var plan = PlanOf(tape, x, y, z);
-        _interpreter.Run<Lanes1, Voxel>(tape, plan, new Voxel(x, y, z));
+        Run(tape, plan, (x, y, z));
         return (Material)_interpreter.ValueOf(plan.Results.Second);
     }
 
     /// <summary>Any output, by a plan that holds everywhere.</summary>
     public float ValueOf(Tape tape, Output output, int x, int y, int z)
     {
-        var plan = _plans[Chunks];
-        if (_planned[Chunks] != (tape.Key, (int)output, 0, 0))
+        var slot = Chunks + (int)output % Outputs;
+        var plan = _plans[slot];
+        if (_planned[slot] != (tape.Key, (int)output, 0, 0))
             plan.Make(tape, output, output, Bounds, boxes: 0);
-        _planned[Chunks] = (tape.Key, (int)output, 0, 0);
-        _interpreter.Run<Lanes1, Voxel>(tape, plan, new Voxel(x, y, z));
+        _planned[slot] = (tape.Key, (int)output, 0, 0);
+        Run(tape, plan, (x, y, z));
         return _interpreter.ValueOf(plan.Results.First);
     }
 
@@ -64,20 +69,10 @@ internal sealed class VoxelProbe
         return _plans[slot];
     }
 
-    private readonly struct Voxel(int x, int y, int z) : IVoxels
+    private void Run(Tape tape, Plan plan, (int X, int Y, int Z) voxel, bool isFirstOnly = false)
     {
-        public int Count => 1;
-
-        public void Fill<T>(Tape tape, in Instruction leaf, ref float values)
-            where T : struct, ILanes<T> => values = leaf.Operation switch
-            {
-                Operation.Noise => tape.Noises[leaf.Item].At(x, y, z),
-                Operation.X => x,
-                Operation.Y => y,
-                Operation.Z => z,
-                Operation.AwayFromPoles => tape.Ramps[leaf.Item].At(x, z),
-                Operation.Middle => new ChunkFrame(tape.RadiusMetres, x, y, z).Height,
-                _ => new ChunkFrame(tape.RadiusMetres, x, y, z).OutwardOf(x, y, z),
-            };
+        _voxel.Begin(voxel);
+        _voxel.Add(0, 0, 0, tag: 0);
+        _interpreter.Run<Lanes1, ScatteredVoxels>(tape, plan, new ScatteredVoxels(_voxel), isFirstOnly);
     }
 }

@@ -36,7 +36,8 @@ internal static class ComfortFigures
         for (var round = 0; round < Rounds; round++)
         {
             rounds.Add((
-                await PlayAsync(released, $"bot-released-{round}", gateway, places), await PlayAsync(current, $"bot-current-{round}", gateway, places),
+                await PlayAsync(released, $"bot-released-{round}", gateway, places),
+                await PlayAsync(current, $"bot-current-{round}", gateway, places),
                 (await PlayAsync(current, $"bot-own-{round}", other, places: []))["login-view"]));
         }
 

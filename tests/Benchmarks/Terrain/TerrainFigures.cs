@@ -72,7 +72,8 @@ internal static class TerrainFigures
             mixedNow += own["classifying it"](place, now);
         }
 
-        Console.WriteLine($"radius {radiusMetres}: {differences} of {voxels} voxels differ; {mixedBefore} chunks were mixed, now {mixedNow}");
+        Console.WriteLine(
+            $"radius {radiusMetres}: {differences} of {voxels} voxels differ; {mixedBefore} chunks were mixed, now {mixedNow}");
         return differences;
     }
 

@@ -43,7 +43,8 @@ public sealed class PlanetDownloadTests
         var compressed = new byte[design.Length];
         Assert.True(BrotliEncoder.TryCompress(design, compressed, out var length));
         var parts = compressed[..length].Chunk(length / 4 + 1).ToArray();
-        return _download.GetAsync(new PlanetAnswer($"{id ?? DesignFormat.Fingerprint(design):x16}", Seed: 1, parts.Length), GetPart, default);
+        return _download.GetAsync(
+            new PlanetAnswer($"{id ?? DesignFormat.Fingerprint(design):x16}", Seed: 1, parts.Length), GetPart, default);
 
         Task<byte[]> GetPart(int part)
         {

@@ -28,8 +28,8 @@ public sealed class PackageTests : IDisposable
     {
         await _feed.FillAsync();
 
-        var (client, contracts) = (Check(Client, [Game, World, "LiteNetLib"]), Check(Contracts, []));
-        Check(Game, [World]);
+        var (client, contracts) = (Check(Client, [Game, World, "LiteNetLib", "StbImageSharp"]), Check(Contracts, []));
+        Check(Game, [World, "StbImageSharp"]);
         Check(World, [Contracts]);
         WriteProject("Game", "net8.0;net11.0", client, FirstBlock(client, "csharp"));
         WriteProject("Bare", "net8.0", contracts, $"Console.WriteLine(new {Contracts}.Players.PlayerId(1));");

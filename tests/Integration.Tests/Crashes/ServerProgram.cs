@@ -7,7 +7,8 @@ internal static class ServerProgram
     {
         var own = new DirectoryInfo(AppContext.BaseDirectory);
         var program = Testing.SourceRoot.Find("tests", project, "bin", own.Parent!.Name, own.Name, project);
-        foreach (var server in resources.OfType<ProjectResource>().Where(one => one.Name.StartsWith("game-server", StringComparison.Ordinal)))
+        foreach (var server in resources.OfType<ProjectResource>()
+            .Where(one => one.Name.StartsWith("game-server", StringComparison.Ordinal)))
             server.Annotations.OfType<ExecutableAnnotation>().Last().Command = program;
     }
 }

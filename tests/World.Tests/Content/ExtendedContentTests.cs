@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.World.Tests.Content;

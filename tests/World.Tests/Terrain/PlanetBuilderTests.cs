@@ -68,7 +68,8 @@ public class PlanetBuilderTests
             planet.Height -= Shape.Column(planet.At(-200, 0), 30).Smoothstep(0, -5) * 8;
         });
 
-        Assert.Equal([902, 0, 0, -8], new[] { (509, 4), (500, 7), (0, 20), (-190, 0) }.Select(at => AltitudeAt(planet, at.Item1, at.Item2)));
+        Assert.Equal(
+            [902, 0, 0, -8], new[] { (509, 4), (500, 7), (0, 20), (-190, 0) }.Select(at => AltitudeAt(planet, at.Item1, at.Item2)));
         Assert.True(planet.Density(Places.At(0, 25, -10), default) < -1 && planet.Density(Places.At(0, 56, -10), default) > 1);
         Assert.Equal(8000, planet.Surface(WorldPosition.FromMetres(200, -8000, 0)).MetresFromCentre, 0.1);
     }

@@ -180,7 +180,8 @@ public class RandomPlanetTests
                 Operation.Z => z,
                 Operation.Noise => planet.Voxels.Tape.Noises[noises++].At(x, y, z),
                 Operation.AwayFromPoles => new PolarRamp(node.Parameters.First, node.Parameters.Second).At(x, z),
-                Operation.Depth => a - frame.Height - frame.OutwardOf(x, y, z),
+                Operation.Depth => a - frame.Height -
+                    ChunkFrame.Outward<Lanes1>(new(frame.TermsOf(x, y, z)), new(frame.PerMiddleMetres)).Value,
                 Operation.Abs => Math.Abs(a),
                 Operation.Sqrt => MathF.Sqrt(Math.Max(a, 0)),
                 Operation.Smoothstep => step * step * (3 - step * 2),

@@ -60,7 +60,8 @@ namespace PlanetarySurvival.Engine
 
         /// <summary>The time that the game's handlers read; null until a server has sent it.</summary>
         public DateTimeOffset? WorldTime =>
-            Check(ps_get_time(_handle, out var milliseconds)) ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : (DateTimeOffset?)null;
+            Check(ps_get_time(_handle, out var milliseconds)) ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)
+                : (DateTimeOffset?)null;
 
         public Statistics Statistics => Checked(ps_get_statistics(_handle, out var statistics), statistics);
 
