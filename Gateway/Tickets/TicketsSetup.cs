@@ -30,7 +30,7 @@ internal static class TicketsSetup
 
     public static void MapTickets(this WebApplication app)
     {
-        app.MapGet("/v1/planets/{id}/{part:int}", SendPartAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
+        app.MapGet("/v1/planets/{id}/{part}", SendPartAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .WithSummary("Download a part of the planet that a ticket names")
             .Produces<byte[]>(contentType: "application/octet-stream").ProducesProblem(StatusCodes.Status404NotFound);
         app.MapPost("/v1/tickets", IssueAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)

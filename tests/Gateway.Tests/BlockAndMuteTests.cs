@@ -17,7 +17,7 @@ public sealed class BlockAndMuteTests(GatewayFixture fixture) : IClassFixture<Ga
         Assert.Equal(204, await SendAsync(HttpMethod.Put, $"/v1/blocks/{other.ToUpperInvariant()}%20", token));
         Assert.Equal(204, await SendAsync(HttpMethod.Put, $"/v1/blocks/{other}", token));
         Assert.Equal($$"""{"blocks":["{{other}}"]}""", (await ReadAsync("/v1/blocks", token)).GetRawText());
-        Assert.Equal("""{"friends":[]}""", (await ReadAsync("/v1/friends", token)).GetRawText());
+        Assert.Equal("""{"friends":[],"details":[]}""", (await ReadAsync("/v1/friends", token)).GetRawText());
         Assert.Equal(204, await SendAsync(HttpMethod.Delete, $"/v1/blocks/{other}", token));
         Assert.Equal(404, await SendAsync(HttpMethod.Delete, $"/v1/blocks/{other}", token));
         Assert.Equal(404, await SendAsync(HttpMethod.Put, $"/v1/blocks/{me}", token));

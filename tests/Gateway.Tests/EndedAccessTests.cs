@@ -147,7 +147,7 @@ public sealed class EndedAccessTests(GatewayFixture fixture) : IClassFixture<Gat
         .. from endpoint in Gateway.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
            where endpoint.Metadata.GetMetadata<IAuthorizeData>() is { Policy: null or AdmissionSetup.LocalDevelopmentOrToken }
            from method in endpoint.Metadata.GetRequiredMetadata<HttpMethodMetadata>().HttpMethods
-           select (HttpMethod.Parse(method), Regex.Replace(endpoint.RoutePattern.RawText!, "{.*}", "somebody")),
+           select (HttpMethod.Parse(method), Regex.Replace(endpoint.RoutePattern.RawText!, "{.*?}", "somebody")),
     ];
 
     private async Task<(string Name, PlayerId Player)> CreateAsync()

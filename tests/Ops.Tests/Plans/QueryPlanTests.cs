@@ -79,6 +79,7 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
 
         // What a player asks for.
         new(PlayerListSql.Friends.Names, [Player]),
+        new(PlayerListSql.FriendDetails, [Player], Rows: 20),
         new(PlayerListSql.Friends.DeleteByName, [Player, "p1"]),
         new(PlayerListSql.Blocks.Names, [Player]),
         new(IdentitiesSql.OfPlayer, [Player]),
