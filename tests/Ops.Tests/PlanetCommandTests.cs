@@ -11,14 +11,14 @@ public sealed class PlanetCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task The_pictures_show_the_ground_its_material_and_a_cave()
+    public async Task The_pictures_show_the_ground_its_material_and_a_half_flooded_cave()
     {
         var run = await DrawAsync();
 
         Assert.Equal((ExitCode.Success, ""), (run.Code, run.Errors));
         Assert.Contains("ground from 12 to 12 m", run.Output);
         Assert.Equal("AD976F", Pixel("map.png", 10, 10));
-        Assert.Equal(["D7E6F5", "AD976F", "0F0C14"], new[] { 100, 150, 197 }.Select(row => Pixel("cut.png", 400, row)));
+        Assert.Equal(["D7E6F5", "AD976F", "0F0C14", "286496"], new[] { 100, 150, 197, 205 }.Select(row => Pixel("cut.png", 400, row)));
     }
 
     [Theory]
@@ -42,6 +42,7 @@ public sealed class PlanetCommandTests : IDisposable
         public void Define(GameBuilder game) => game.Planet(planet =>
         {
             planet.Height = 12;
+            planet.SeaLevel = -30;
             planet.Caves = Shape.Sphere(planet.At(0, 0, -28), 10);
             planet.Material = Contracts.Players.Material.Sand;
             planet.Fields["heat"] = Formula.Y;
