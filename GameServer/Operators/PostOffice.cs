@@ -72,7 +72,8 @@ internal sealed class PostOffice(NpgsqlDataSource database, HostedGame hosted, P
     {
         var received = new GameSchema(game.Schema).Messages.Where(one => !game.ReceiversOf((byte)one.Number).IsEmpty).ToArray();
         var layout = Array.Find(received, one => one.Name == request.Message) ?? throw new ArgumentException(
-            $"{game.Name} has no handler for a message '{request.Message}'. It has: {string.Join(", ", received.Select(one => one.Name))}.");
+            $"{game.Name} has no handler for a message '{request.Message}'. " +
+            $"It has: {string.Join(", ", received.Select(one => one.Name))}.");
         var type = request.Player != 0 ? game.Players : game.TypeNamed(request.Type) is { IsNamed: true } named ? named
             : throw new ArgumentException($"{game.Name} has no named entity type '{request.Type}'.");
         if (!game.ReceiversOf((byte)layout.Number).ToArray().Any(handler => type.Has(handler.Component!)))

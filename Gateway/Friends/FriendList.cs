@@ -2,7 +2,6 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Storage;
-using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Friends;
 
@@ -14,13 +13,13 @@ internal sealed class FriendList(NpgsqlDataSource database, SharedCache cache)
         var friends = await database.ReadRowsAsync(
             PlayerListSql.FriendDetails, [(long)player.Value],
             row => (Name: row.GetString(0), Id: new PlayerId((ulong)row.GetInt64(1)), IsMutual: row.GetBoolean(2)), cancellation);
-        var servers = await cache.AskAsync(
-            redis => Task.WhenAll(friends.Select(friend => redis.StringGetAsync(CacheKeys.ServerOf(friend.Id)))),
-            Array.Empty<RedisValue>());
+        var online = await cache.AskAsync(
+            redis => Task.WhenAll(friends.Select(
+                async friend => friend.IsMutual ? await redis.KeyExistsAsync(CacheKeys.ServerOf(friend.Id)) : (bool?)null)),
+            new bool?[friends.Count]);
         return new FriendsReply(
             friends.ConvertAll(friend => friend.Name),
-            [.. friends.Select(
-                (one, i) => new FriendReply(one.Name, $"{one.Id}", one.IsMutual && servers is not [] ? servers[i].HasValue : null))]);
+            [.. friends.Zip(online, (friend, isOnline) => new FriendReply(friend.Name, $"{friend.Id}", isOnline))]);
     }
 }
 

@@ -168,7 +168,8 @@ public sealed partial class GameBuilder
         var names = _assembly.GetManifestResourceNames().Where(name => name == file || name.EndsWith($".{file}", StringComparison.Ordinal))
             .ToArray();
         return names is [var name] ? _assembly.GetManifestResourceStream(name)! : throw new InvalidOperationException(
-            $"{_assembly.GetName().Name} has {names.Length} resources named {file}. Its project needs one <EmbeddedResource Include=\"{file}\" />.");
+            $"{_assembly.GetName().Name} has {names.Length} resources named {file}. " +
+            $"Its project needs one <EmbeddedResource Include=\"{file}\" />.");
     }
 
     // The compiler gives a lambda a name that begins with '<'.

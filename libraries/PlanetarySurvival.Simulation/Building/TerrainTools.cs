@@ -11,8 +11,7 @@ namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>Digs and fills: of a ball, the part that lies in one region of ours.</summary>
 internal sealed class TerrainTools(
-    TickContext context,
-    OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, TerrainUpdates updates, GhostExchange ghosts,
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, TerrainUpdates updates, GhostExchange ghosts,
     KnownStructures structures)
 {
     public const double SizesPerMetre = 16;
