@@ -15,16 +15,15 @@ using var gateway = new HttpClient { BaseAddress = new Uri(args.Length > 0 ? arg
 var account = new { name = "grace", password = "a long password" };
 (await gateway.PostAsJsonAsync("v1/accounts", account)).Dispose(); // 409 if it exists
 gateway.DefaultRequestHeaders.Authorization = new("Bearer", (await PostAsync<Login>("v1/sessions", account)).Token);
-var ticket = await PostAsync<GameTicket>("v1/tickets", null);
-if (ticket.LiteNetLibPort == 0)
-    throw new InvalidOperationException("The mesh does not offer LiteNetLib: Endpoints:LiteNetLibOffset is not set.");
 
+GameTicket ticket;
+var (closed, refusals) = (default(DenyReason?), 0);
 var connections = new Dictionary<string, (NetManager Manager, TicketLayer Layer)>();
 var (primary, firstServer, isLeaving) = (default(NetPeer), default(NetPeer), false);
 var (me, region, applied) = (default(Snapshot), default(RegionId), 0u);
 var inputs = new List<PlayerInput>(); // input n is at index n - 1
 var packet = new byte[InputPacket.SizeMax];
-Connect(ticket.Server, ticket.Host, ticket.LiteNetLibPort, ConnectReason.Join, ticket.Ticket, TicketSecret.From(ticket.Secret));
+await JoinAsync();
 
 using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(12)); // a little under the server's 90 Hz
 for (var tick = 0; tick < 10_000 && await ticks.WaitForNextTickAsync(); tick++)
@@ -32,8 +31,18 @@ for (var tick = 0; tick < 10_000 && await ticks.WaitForNextTickAsync(); tick++)
     foreach (var (manager, layer) in connections.Values.ToArray())
     {
         manager.PollEvents();
-        if (layer.Refused is { } reason && primary is null)
-            throw new InvalidOperationException($"The server refused the ticket: {reason}.");
+        closed = layer.Refused ?? closed;
+    }
+
+    // Most refusals pass. For example, the player's region may have moved to another server since the ticket was issued.
+    if (primary is null && closed is { } reason)
+    {
+        if (refusals++ == 20 || reason is DenyReason.Version or DenyReason.Malformed or DenyReason.TicketInvalid or DenyReason.Replaced
+            or DenyReason.Misconduct or DenyReason.Kicked)
+            throw new InvalidOperationException($"The server refused the login: {reason}.");
+
+        await Task.Delay(Math.Min(125 << refusals, 3000));
+        await JoinAsync();
     }
 
     if (isLeaving && connections.Values.All(connection => connection.Manager.ConnectedPeersCount == 0))
@@ -54,6 +63,18 @@ for (var tick = 0; tick < 10_000 && await ticks.WaitForNextTickAsync(); tick++)
 Console.Error.WriteLine("No other server took the player over in two minutes. Does the mesh have only one?");
 return 1;
 
+async Task JoinAsync()
+{
+    foreach (var (manager, _) in connections.Values)
+        manager.Stop();
+    connections.Clear();
+    (ticket, closed) = (await PostAsync<GameTicket>("v1/tickets", null), null);
+    if (ticket.LiteNetLibPort == 0)
+        throw new InvalidOperationException("The mesh does not offer LiteNetLib: Endpoints:LiteNetLibOffset is not set.");
+
+    Connect(ticket.Server, ticket.Host, ticket.LiteNetLibPort, ConnectReason.Join, ticket.Ticket, TicketSecret.From(ticket.Secret));
+}
+
 // Each server has its own NetManager, because a packet layer has the keys of one connection.
 void Connect(string server, string host, int port, ConnectReason reason, byte[] encrypted, TicketSecret secret)
 {
@@ -64,7 +85,10 @@ void Connect(string server, string host, int port, ConnectReason reason, byte[] 
     var listener = new EventBasedNetListener();
     listener.NetworkReceiveEvent += (peer, reader, _, _) => Receive(peer, reader.GetRemainingBytesSpan());
     listener.PeerDisconnectedEvent += (_, info) =>
-        Console.WriteLine($"{server} disconnected: {(info.AdditionalData.AvailableBytes > 0 ? (DenyReason)info.AdditionalData.GetByte() : info.Reason)}.");
+    {
+        closed = info.AdditionalData.AvailableBytes > 0 ? (DenyReason)info.AdditionalData.GetByte() : DenyReason.None;
+        Console.WriteLine($"{server} disconnected: {(closed == DenyReason.None ? info.Reason : closed)}.");
+    };
     var manager = new NetManager(listener, new Encryption(layer))
     {
         ChannelsCount = TicketLayer.Channels,

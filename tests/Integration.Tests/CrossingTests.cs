@@ -4,7 +4,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>
 /// The first tier's mesh of real processes. Other test projects run beside it, so it asserts only what holds at any speed.
-/// <see cref="JourneyTests"/> also asserts that no session is lost.
+/// <see cref="WalkTests"/> also asserts that no session is lost.
 /// </summary>
 [Collection("whole mesh")]
 public sealed class CrossingTests

@@ -19,7 +19,7 @@ public class EndedLoginTests(MeshApplication mesh)
         thief.Connect();
         await UntilAsync(ClientState.Playing);
 
-        // The thief polls meanwhile. A silent client would time out, and count as a lost session for the other tests of this mesh.
+        // The thief polls meanwhile. A silent client would time out instead.
         await Task.WhenAll(owner.ChangePasswordAsync(password, "another password"), UntilAsync(ClientState.Failed));
 
         Assert.Equal(ProblemReason.WrongPassword, thief.Problem.Reason);

@@ -12,29 +12,6 @@ namespace PlanetarySurvival.Integration.Tests;
 public class JourneyTests(MeshApplication mesh)
 {
     [Fact]
-    public async Task A_player_walks_from_server_to_server_and_not_one_input_is_lost()
-    {
-        var before = await mesh.MeshAsync();
-        await using var walker = await Walker.EnterAsync(mesh, "wanderer", spawn: Spawn.BesideBorder);
-        walker.Behaviour = Walker.AroundThePole;
-        await walker.UntilAsync(client => client.Statistics.Transfers >= 3, "has been on several servers", 180);
-        await walker.SettleAsync();
-
-        var seen = walker.Read(client => client.Statistics);
-        Assert.Equal(seen.InputsMade, seen.InputsApplied);
-        Assert.Equal(0, seen.InputsLost);
-        Assert.Equal(0, seen.InputsSafeBroken);
-        Assert.Equal(0, seen.SessionsLost);
-        var after = await mesh.UntilAsync(now => now.Transfers - before.Transfers >= seen.Transfers, "the servers confirm the transfers");
-        Assert.Equal(before.Disconnects, after.Disconnects);
-
-        // Whoever runs the server sees the player and the way to it.
-        using var server = mesh.App.CreateHttpClient(walker.Read(client => client.Server), "http");
-        await Wait.UntilAsync(
-            async () => (await server.GetFromJsonAsync<Presence[]>("/v1/players"))!.Any(player => player.RoundTripMilliseconds > 0), "a measured player");
-    }
-
-    [Fact]
     public async Task On_a_cluster_the_programs_may_say_to_each_other_what_they_say_here()
     {
         await using var walker = await Walker.EnterAsync(mesh, "talker");
@@ -141,6 +118,4 @@ public class JourneyTests(MeshApplication mesh)
             await rejoining;
         }
     }
-
-    private sealed record Presence(double RoundTripMilliseconds);
 }

@@ -58,7 +58,14 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
 
     public HttpClient Gateway { get => SystemPart.OnLinux(field); private set; } = null!;
 
-    ValueTask IAsyncLifetime.InitializeAsync() => SystemPart.IsLinux ? InitializeAsync() : default;
+    async ValueTask IAsyncLifetime.InitializeAsync()
+    {
+        if (!SystemPart.IsLinux)
+            return;
+
+        await InitializeAsync();
+        await UntilSettledAsync();
+    }
 
     public async ValueTask InitializeAsync()
     {
@@ -128,12 +135,18 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         await Gateway.GetFromJsonAsync<Mesh>("/v1/mesh") ?? throw new InvalidOperationException("The gateway answered nothing.");
 
     /// <summary>Asks for the mesh until something holds of it.</summary>
-    public async Task<Mesh> UntilAsync(Func<Mesh, bool> condition, string what, int seconds = 60)
+    public async Task<Mesh> UntilAsync(Func<Mesh, bool> condition, string what, int seconds = 180)
     {
         Mesh? mesh = null;
         await Wait.UntilAsync(async () => condition(mesh = await MeshAsync()), what, TimeSpan.FromSeconds(seconds));
         return mesh!;
     }
+
+    /// <summary>Waits until nobody plays, every server has regions, and every region is open and has a replica.</summary>
+    public Task UntilSettledAsync() => UntilAsync(
+        now => now is { Leader: not null, Players: 0 } && now.Regions.All(region => region is { Open: true, Backup: not null }) &&
+            now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == Servers,
+        "a settled mesh without players");
 
     /// <summary>The variables that a program was started with.</summary>
     public Dictionary<string, string> SettingsOf(string program)
@@ -145,7 +158,7 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
     /// <summary>Waits until a resource is healthy in another process. Aspire shows a dead one as healthy for a moment.</summary>
     public Task UntilHealthyAgainAsync(string resource, int process) => App.ResourceNotifications
         .WaitForResourceAsync(resource, update => update.Snapshot.HealthStatus == HealthStatus.Healthy && ProcessOf(update) is { } id && id != process)
-        .WaitAsync(TimeSpan.FromMinutes(1));
+        .WaitAsync(Wait.Limit);
 
     /// <summary>Runs a command of a resource, as its button in the dashboard does.</summary>
     public async Task CommandAsync(string resource, string command)

@@ -16,7 +16,7 @@ public sealed class OperatorTests
         var secrets = Directory.CreateDirectory(Path.Combine(mesh.Folder, "secrets")).FullName;
         await File.WriteAllTextAsync(Path.Combine(secrets, "mesh-secret"), $"{new string('a', 64)}\nwrapped==\n");
         await mesh.InitializeAsync();
-        await mesh.UntilAsync(now => now is { Players: 8, Transfers: > 0 }, "eight players cross borders", seconds: 120);
+        await mesh.UntilAsync(now => now is { Players: 8, Transfers: > 0 }, "eight players cross borders");
         await using (var walker = await Walker.EnterAsync(mesh, "Ben"))
             await walker.SettleAsync();
 

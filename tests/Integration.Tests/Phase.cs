@@ -16,10 +16,7 @@ public abstract class Phase : IAsyncLifetime
             await Application.RestartAsync();
         }
 
-        await Application.UntilAsync(
-            now => now is { Leader: not null, Players: 0 } && now.Regions.All(region => region is { Open: true, Backup: not null }) &&
-                now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == Application.Servers,
-            "a settled mesh without players", seconds: 180);
+        await Application.UntilSettledAsync();
     }
 
     public ValueTask DisposeAsync() => default;

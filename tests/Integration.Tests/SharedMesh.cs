@@ -19,7 +19,7 @@ public sealed class SharedMesh : ICollectionFixture<MeshApplication>, ITestClass
 
     private static readonly Type[] Phases =
     [
-        typeof(LiveMapTests), typeof(RelayTests), typeof(PlayControlsTests), typeof(PlayTests), typeof(SurvivalTests),
+        typeof(WalkTests), typeof(LiveMapTests), typeof(RelayTests), typeof(PlayControlsTests), typeof(PlayTests), typeof(SurvivalTests),
         typeof(HeadsetTests), typeof(RestartTests), typeof(LostCloudRegionTests), typeof(FaultTests), typeof(CrashTests),
     ];
 

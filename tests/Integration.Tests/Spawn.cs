@@ -32,13 +32,14 @@ internal sealed record Spawn(WorldPosition Place, RegionId Region)
     public static byte[] Stored(Inventory inventory) =>
         [.. Enumerable.Range(0, Inventory.ItemCount).SelectMany(item => BitConverter.GetBytes(inventory[item]))];
 
-    /// <summary>Writes the player's row for an account that has not played yet.</summary>
+    /// <summary>Writes the player's row for an account that has not played yet. A second call only moves the player.</summary>
     public async Task SaveAsync(MeshApplication mesh, string name)
     {
         await using var database = NpgsqlDataSource.Create(mesh.Database ?? (await mesh.App.GetConnectionStringAsync("world"))!);
         await using var insert = database.CreateCommand("""
             INSERT INTO players (player, epoch, session, x, y, z, region, inventory, technologies, updated_at)
             SELECT player, 1, 0, $1, $2, $3, $4, $5, $6, now() FROM accounts WHERE name = $7
+            ON CONFLICT (player) DO UPDATE SET x = $1, y = $2, z = $3, region = $4
             """);
         foreach (var value in (object[])[Place.X, Place.Y, Place.Z, (long)Region.Packed, Stored(Carried), Technologies, name])
             insert.Parameters.AddWithValue(value);

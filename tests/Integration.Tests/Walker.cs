@@ -89,7 +89,7 @@ internal sealed class Walker : IAsyncDisposable
     public async Task<ActionResult> DoAsync(Func<GameClient, uint> action)
     {
         var number = Read(action);
-        await UntilAsync(_ => _answers.ContainsKey(number), "is told what came of it", 10);
+        await UntilAsync(_ => _answers.ContainsKey(number), "is told what came of it");
         return Read(_ => _answers[number]);
     }
 

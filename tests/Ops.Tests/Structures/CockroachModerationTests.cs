@@ -26,6 +26,10 @@ public sealed class CockroachModerationTests
     {
         await using var cockroach = await CockroachServer.StartAsync();
         await using var database = NpgsqlDataSource.Create(cockroach.ConnectionString);
+
+        // After about a minute CockroachDB would learn that the tables are tiny, and plan scans.
+        await using (var setting = database.CreateCommand("SET CLUSTER SETTING sql.stats.automatic_collection.enabled = false"))
+            await setting.ExecuteNonQueryAsync();
         foreach (var program in (string[])["MeshCoordinator", "GameServer", "Gateway"])
             await new MigrationRun(database, program, Migration.ReadAll(Assembly.Load(program))).ApplyAsync(default);
         await using var world = await FillAsync(cockroach.ConnectionString);
