@@ -41,7 +41,9 @@ internal sealed class Database(NpgsqlConnectionStringBuilder settings)
     }
 
     /// <summary>For statements with parameters and transactions. The caller disposes of it.</summary>
-    public NpgsqlDataSource Source() => NpgsqlDataSource.Create(settings);
+    /// <remarks>The schema has only built-in types. Loading the others would take part of the first transaction's time limit.</remarks>
+    public NpgsqlDataSource Source() =>
+        new NpgsqlDataSourceBuilder(settings.ConnectionString).ConfigureTypeLoading(types => types.EnableTypeLoading(false)).Build();
 
     /// <summary>The one that each server has, to make, rename and drop others.</summary>
     public Database Server => Beside("postgres");

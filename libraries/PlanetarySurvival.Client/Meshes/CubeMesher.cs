@@ -93,9 +93,13 @@ internal sealed class CubeMesher(Planet planet, bool hasFarCaves = true)
         for (var i = 0; i < indices.Length; i++)
         {
             var (from, to) = (indices[i], indices[i % 3 == 2 ? i - 2 : i + 1]);
-            if (!_openEdges.Remove((to, from)))
+            if (IsOuter(_vertices[from]) && IsOuter(_vertices[to]) && !_openEdges.Remove((to, from)))
                 _openEdges.Add((from, to));
         }
+
+        // Only the first and the last layer of cells lack faces.
+        static bool IsOuter(MeshVertex vertex) => Math.Min(vertex.X, Math.Min(vertex.Y, vertex.Z)) <= 0 ||
+            Math.Max(vertex.X, Math.Max(vertex.Y, vertex.Z)) >= (ChunkId.EdgeVoxels - 1) * ChunkId.VoxelUnits;
     }
 
     // Meshes of different levels do not join. A strip that hangs from the open edges into the rock hides the cracks.

@@ -74,7 +74,7 @@ internal sealed class NoiseLayer
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public (float X, float Y, float Z) Gradient(int cellX, int cellY, int cellZ)
     {
-        ref var gradient = ref GradientOf(Hash(cellX, cellY, cellZ));
+        ref var gradient = ref GradientOf(ref _gradients[0], Hash(cellX, cellY, cellZ));
         return (gradient, Unsafe.Add(ref gradient, 1), Unsafe.Add(ref gradient, 2));
     }
 
@@ -137,14 +137,15 @@ internal sealed class NoiseLayer
     private void InCell<T>(VoxelList voxels, int start, int end, ulong hash, (int X, int Y, int Z) origin, ref float values)
         where T : struct, ILanes<T>
     {
-        ref var g000 = ref GradientOf(hash);
-        ref var g100 = ref GradientOf(hash + FactorX);
-        ref var g001 = ref GradientOf(hash + FactorZ);
-        ref var g101 = ref GradientOf(hash + FactorZ + FactorX);
-        ref var g010 = ref GradientOf(hash + FactorY);
-        ref var g110 = ref GradientOf(hash + FactorY + FactorX);
-        ref var g011 = ref GradientOf(hash + FactorY + FactorZ);
-        ref var g111 = ref GradientOf(hash + FactorY + FactorZ + FactorX);
+        ref var gradients = ref _gradients[0];
+        ref var g000 = ref GradientOf(ref gradients, hash);
+        ref var g100 = ref GradientOf(ref gradients, hash + FactorX);
+        ref var g001 = ref GradientOf(ref gradients, hash + FactorZ);
+        ref var g101 = ref GradientOf(ref gradients, hash + FactorZ + FactorX);
+        ref var g010 = ref GradientOf(ref gradients, hash + FactorY);
+        ref var g110 = ref GradientOf(ref gradients, hash + FactorY + FactorX);
+        ref var g011 = ref GradientOf(ref gradients, hash + FactorY + FactorZ);
+        ref var g111 = ref GradientOf(ref gradients, hash + FactorY + FactorZ + FactorX);
         var inverse = T.Of(InverseEdge);
         for (var i = start; i < end; i += T.Count)
         {
@@ -169,6 +170,6 @@ internal sealed class NoiseLayer
     private ulong Hash(int cellX, int cellY, int cellZ) => _seed + FactorX * (ulong)cellX + FactorY * (ulong)cellY + FactorZ * (ulong)cellZ;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref float GradientOf(ulong hash) =>
-        ref Unsafe.Add(ref MemoryMarshal.GetArrayDataReference(_gradients), (nuint)((hash ^ (hash >> 32)) * FactorMix >> 60) * 4);
+    private static ref float GradientOf(ref float gradients, ulong hash) =>
+        ref Unsafe.Add(ref gradients, (nuint)((hash ^ (hash >> 32)) * FactorMix >> 60) * 4);
 }

@@ -48,13 +48,15 @@ internal readonly struct ScatteredVoxels(VoxelList list) : IVoxels
 
     private void Locate(int radiusMetres, ref float heights)
     {
+        var (frame, chunk) = (default(ChunkFrame), (int.MinValue, 0, 0));
         for (var i = 0; i < list.Count; i++)
         {
             var (x, y, z) = VoxelList.Unpack(list.Packed[i]);
             x += list.Origin.X;
             y += list.Origin.Y;
             z += list.Origin.Z;
-            var frame = new ChunkFrame(radiusMetres, x, y, z);
+            if (chunk != (x >> 5, y >> 5, z >> 5))
+                (frame, chunk) = (new ChunkFrame(radiusMetres, x, y, z), (x >> 5, y >> 5, z >> 5));
             Lanes1.Store(new(frame.Height), ref heights, i);
             list.Terms[i] = frame.TermsOf(x, y, z);
             list.PerMiddleMetres[i] = frame.PerMiddleMetres;

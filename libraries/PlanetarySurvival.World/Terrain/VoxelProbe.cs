@@ -1,5 +1,7 @@
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Terrain;
 
@@ -14,7 +16,7 @@ internal sealed class VoxelProbe
     [ThreadStatic]
     private static VoxelProbe? t_mine;
 
-    private readonly Interpreter _interpreter = new(pitch: 1);
+    private readonly Interpreter _interpreter = new(pitch: 16);
     private readonly VoxelList _voxel = new();
     private readonly Plan[] _plans = [.. Enumerable.Range(0, Chunks + Outputs).Select(_ => new Plan())];
     private readonly (ulong Tape, int X, int Y, int Z)?[] _planned = new (ulong, int, int, int)?[Chunks + Outputs];
@@ -24,13 +26,18 @@ internal sealed class VoxelProbe
     /// <summary>For any caller on this thread, until the next voxel is evaluated.</summary>
     public BoxBounds Bounds { get; } = new();
 
-    public sbyte DensityOf(Tape tape, int x, int y, int z)
+    /// <summary>The densities of a voxel and of the seven that follow it. The plan of its chunk holds for them too.</summary>
+    public CellCorners CellOf<T>(Tape tape, int x, int y, int z)
+        where T : struct, ILanes<T>
     {
         var plan = PlanOf(tape, x, y, z);
-        Run(tape, plan, (x, y, z), isFirstOnly: true);
-        byte density = 0;
-        _interpreter.Store<Lanes1>(plan.Results.First, count: 1, ref density);
-        return (sbyte)density;
+        _voxel.Begin((x, y, z));
+        for (var corner = 0; corner < 8; corner++)
+            _voxel.Add(corner & 1, corner >> 1 & 1, corner >> 2, tag: 0);
+        _interpreter.Run<T, ScatteredVoxels>(tape, plan, new ScatteredVoxels(_voxel), isFirstOnly: true);
+        var densities = 0UL;
+        _interpreter.Store<T>(plan.Results.First, count: 8, ref Unsafe.As<ulong, byte>(ref densities));
+        return new CellCorners(densities);
     }
 
     public Material MaterialOf(Tape tape, int x, int y, int z)
@@ -69,10 +76,10 @@ internal sealed class VoxelProbe
         return _plans[slot];
     }
 
-    private void Run(Tape tape, Plan plan, (int X, int Y, int Z) voxel, bool isFirstOnly = false)
+    private void Run(Tape tape, Plan plan, (int X, int Y, int Z) voxel)
     {
         _voxel.Begin(voxel);
         _voxel.Add(0, 0, 0, tag: 0);
-        _interpreter.Run<Lanes1, ScatteredVoxels>(tape, plan, new ScatteredVoxels(_voxel), isFirstOnly);
+        _interpreter.Run<Lanes1, ScatteredVoxels>(tape, plan, new ScatteredVoxels(_voxel));
     }
 }

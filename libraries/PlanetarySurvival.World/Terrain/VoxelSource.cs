@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Space;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Terrain;
 
@@ -19,7 +20,8 @@ internal sealed class VoxelSource(Tape tape, float highestMetres)
     /// <summary>The distance from the centre beyond which there is only air.</summary>
     public double SkyMetres { get; } = tape.RadiusMetres + highestMetres + VoxelDensity.SaturatedMetres;
 
-    public sbyte DensityOf(int x, int y, int z) => IsSky(x, y, z) ? VoxelDensity.Min : VoxelProbe.Mine.DensityOf(tape, x, y, z);
+    public CellCorners CellOf(int x, int y, int z) => IsSky(x, y, z) ? CellCorners.Uniform(VoxelDensity.Min)
+        : LaneWidth.Best > 4 ? VoxelProbe.Mine.CellOf<Lanes8>(tape, x, y, z) : VoxelProbe.Mine.CellOf<Lanes4>(tape, x, y, z);
 
     public Material MaterialOf(int x, int y, int z) => IsSky(x, y, z) ? Material.Stone : VoxelProbe.Mine.MaterialOf(tape, x, y, z);
 

@@ -42,7 +42,7 @@ public sealed class VoxelField
     // A direct-mapped cache of the chunks that were read last, with room for those of a few hundred players. The eight around any corner all fit.
     private readonly NearChunk[] _near = new NearChunk[NearChunks];
     private readonly ChunkTable<HeldChunk> _chunks = new();
-    private readonly (ChunkId Chunk, int Index, sbyte Density)[] _generated = new (ChunkId, int, sbyte)[4096];
+    private readonly (ChunkId Chunk, int Index, CellCorners Densities)[] _generated = new (ChunkId, int, CellCorners)[2048];
     private readonly KnownKinds _kinds;
     private readonly DeltaBlocks _blocks;
     private readonly ChunkVoxels[] _spares = new ChunkVoxels[SparesMax];
@@ -378,14 +378,14 @@ public sealed class VoxelField
         return density[index];
     }
 
-    // A direct-mapped cache: a body in a chunk that is not loaded reads the same few voxels in every tick.
+    // A direct-mapped cache of blocks of 2³ voxels: a body in a chunk that is not loaded reads the same few in every tick.
     private sbyte GeneratedDensity(ChunkId id, int x, int y, int z)
     {
-        var index = ChunkVoxels.IndexOf(x, y, z);
-        ref var cached = ref _generated[(x + 67 * y + 541 * z) & (_generated.Length - 1)];
+        var index = ChunkVoxels.IndexOf(x & ~1, y & ~1, z & ~1);
+        ref var cached = ref _generated[((x >> 1) + 67 * (y >> 1) + 541 * (z >> 1)) & (_generated.Length - 1)];
         if (cached.Chunk != id || cached.Index != index)
-            cached = (id, index, Planet.DensityOfVoxel(x, y, z));
-        return cached.Density;
+            cached = (id, index, Planet.Voxels.CellOf(x & ~1, y & ~1, z & ~1));
+        return (sbyte)(cached.Densities.Packed >> 8 * ((x & 1) + 2 * (y & 1) + 4 * (z & 1)));
     }
 
     private DeltaOutcome TakeDelta(ChunkId id, ReadOnlySpan<byte> bytes, Taking taking)

@@ -15,7 +15,7 @@ namespace PlanetarySurvival.Benchmarks.Clients;
 internal static class ComfortFigures
 {
     private const int TeleportMetres = 2000;
-    private const int Rounds = 3;
+    private const int Rounds = 5;
 
     /// <summary>Prints the table, and returns the figures that have a requirement.</summary>
     /// <param name="mesh">Nobody else plays in it.</param>
@@ -41,9 +41,9 @@ internal static class ComfortFigures
                 (await PlayAsync(current, $"bot-own-{round}", other, places: []))["login-view"]));
         }
 
-        var before = rounds[0].Before.Keys.ToDictionary(name => name, name => Median(rounds.Select(one => one.Before[name])));
-        var now = rounds[0].Now.Keys.ToDictionary(name => name, name => Median(rounds.Select(one => one.Now[name])));
-        var ownView = Median(rounds.Select(one => one.OwnView));
+        var before = rounds[0].Before.Keys.ToDictionary(name => name, name => Pick(name, rounds.Select(one => one.Before[name])));
+        var now = rounds[0].Now.Keys.ToDictionary(name => name, name => Pick(name, rounds.Select(one => one.Now[name])));
+        var ownView = rounds.Min(one => one.OwnView);
 
         Console.WriteLine($"\n{"",-60}{NativeLibraries.Release,9}{"now",9}{"ratio",9}");
         Print("CPU s until the right ground, after a teleport of 2 km", "mountain-ground");
@@ -66,7 +66,9 @@ internal static class ComfortFigures
             new("distance of the own motion, mm (a run is at least 80)", now["step"], Min: 80),
         ];
 
-        static double Median(IEnumerable<double> values) => values.Order().ElementAt(Rounds / 2);
+        // A CPU time is that of the best round, because only other work on the machine makes a round slower. The others are medians.
+        static double Pick(string name, IEnumerable<double> values) =>
+            values.Order().ElementAt(name.Split('-') is [_, "ground" or "view"] ? 0 : Rounds / 2);
 
         double Ratio(string name) => now[name] / before[name];
 

@@ -55,6 +55,22 @@ public class RandomPlanetTests
     });
 
     [Fact]
+    public void A_cell_has_the_voxels_at_its_corners_also_beyond_its_chunk() => ForRandomPlanets(Soak.Or(60, 5_000), (planet, random) =>
+    {
+        var chunk = NearSurface(planet, random);
+        for (var i = 0; i < 20; i++)
+        {
+            var (x, y, z) = (32 * chunk.X + Step(), 32 * chunk.Y + Step(), 32 * chunk.Z + Step());
+            var expected = Enumerable.Range(0, 8).Select(corner => PlainValues(planet, x + corner % 2, y + corner / 2 % 2, z + corner / 4))
+                .Select(values => (byte)Rounded(values[(int)Output.Density])).ToArray();
+            Assert.Equal(expected, BitConverter.GetBytes(VoxelProbe.Mine.CellOf<Lanes4>(planet.Voxels.Tape, x, y, z).Packed));
+            Assert.Equal(expected, BitConverter.GetBytes(VoxelProbe.Mine.CellOf<Lanes8>(planet.Voxels.Tape, x, y, z).Packed));
+        }
+
+        int Step() => random.Next(2) == 0 ? 31 : random.Next(32);
+    });
+
+    [Fact]
     public void A_distant_cube_has_the_same_voxels() => ForRandomPlanets(Soak.Or(30, 2_000), (planet, random) =>
     {
         const int edge = VoxelBlock.Edge;
