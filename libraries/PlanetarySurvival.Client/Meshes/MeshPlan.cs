@@ -4,7 +4,7 @@ namespace PlanetarySurvival.Client.Meshes;
 
 /// <summary>
 /// The steps from the cubes that are shown to the leaves of the level-of-detail octree around a position. A step replaces cubes with
-/// others that fill the same space, so the terrain is never missing or drawn twice. It has at most eight meshes on either side.
+/// others that fill the same space, so the terrain is never missing or drawn twice. It removes up to eight meshes, and adds up to 15.
 /// </summary>
 /// <param name="shown">The cubes with their meshes. The caller applies each step to it before asking for the next.</param>
 /// <param name="range">The distances.</param>
@@ -134,10 +134,14 @@ internal sealed class MeshPlan(Dictionary<Cube, TerrainMesh?> shown, TerrainRang
 
     private (Cube[] Old, Cube[] New) Split(Cube cube)
     {
-        Cube[] children = [.. Enumerable.Range(0, Children).Select(cube.Child).Where(IsInView)];
-        foreach (var child in children.Where(IsTooCoarse))
-            PlanSplit(child);
-        return ([cube], children);
+        // A mesh of the child that has the player would be replaced by the next step.
+        var underfoot = Cube.Of(ChunkId.At(_centre));
+        Cube[] parts = [.. PartsOf(cube).SelectMany(child => child.Level > 0 && child.Contains(underfoot) ? PartsOf(child) : [child])];
+        foreach (var part in parts.Where(IsTooCoarse))
+            PlanSplit(part);
+        return ([cube], parts);
+
+        IEnumerable<Cube> PartsOf(Cube whole) => Enumerable.Range(0, Children).Select(whole.Child).Where(IsInView);
     }
 
     // If a leaf would replace too many meshes at once, the fullest cube inside it is merged first.

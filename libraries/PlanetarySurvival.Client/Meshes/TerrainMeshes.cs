@@ -70,7 +70,7 @@ public sealed class TerrainMeshes : IDisposable
 
     /// <summary>
     /// The most meshes that one <see cref="Update"/> adds, and the most that it removes: 16 by default. Below 1 throws. A change of the
-    /// level of detail has up to 8 meshes, so with a lower limit old and new ones overlap for a few calls.
+    /// level of detail has up to 8 meshes, or 15 after a teleport, so with a lower limit old and new ones overlap for a few calls.
     /// </summary>
     public int MeshesPerUpdate
     {

@@ -45,6 +45,18 @@ public sealed class MeshPlanTests
     }
 
     [Fact]
+    public void After_a_teleport_each_step_makes_the_ground_under_the_player_two_levels_finer()
+    {
+        var place = WorldPosition.From(Start, new Vector3(700, 12, 0));
+        var chunk = Cube.Of(ChunkId.At(place));
+        Assert.Contains(chunk.Ancestor(4), _shown.Keys);
+
+        MoveTo(place, steps: 2);
+
+        Assert.Contains(chunk, _shown.Keys);
+    }
+
+    [Fact]
     public void Endless_teleports_accumulate_nothing()
     {
         var complete = _shown.Count;
@@ -82,6 +94,7 @@ public sealed class MeshPlanTests
         {
             var step = _plan.Next();
             Assert.InRange(step.Old.Length, 0, 8);
+            Assert.InRange(step.New.Length, 1, 15);
             Assert.All(step.Old, cube => Assert.True(_shown.Remove(cube)));
             Assert.All(step.New, cube => _shown.Add(cube, Mesh));
         }
