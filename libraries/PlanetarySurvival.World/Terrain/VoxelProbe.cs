@@ -6,7 +6,7 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.World.Terrain;
 
 /// <summary>
-/// Evaluates single voxels. It keeps the plans of recent chunks, because callers stay in one area. Scratch of one thread.
+/// Evaluates single voxels and cells. It keeps the plans of recent chunks, because callers stay in one area. Scratch of one thread.
 /// </summary>
 internal sealed class VoxelProbe
 {

@@ -9,7 +9,7 @@ using PlanetarySurvival.World.Terrain;
 namespace PlanetarySurvival.World.Voxels;
 
 /// <summary>
-/// The terrain of one simulation: the planet, a cache of loaded chunks, and all edits. Voxels of a chunk that is not loaded are computed one at a time, which
+/// The terrain of one simulation: the planet, a cache of loaded chunks, and all edits. Voxels of a chunk that is not loaded are computed on demand, which
 /// is slower but bit-identical; no call waits for a chunk or generates a whole one. Chunks that are all air or all rock need no voxel storage. Everything
 /// outside the range of chunk coordinates is air. Not thread-safe.
 /// </summary>
