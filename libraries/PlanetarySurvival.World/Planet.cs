@@ -107,7 +107,7 @@ public sealed class Planet
         Voxels.Generate(LaneWidth.Best, chunk, density, material);
 
     /// <summary>Returns the density of one voxel without edits, in <see cref="VoxelDensity"/> units.</summary>
-    public sbyte DensityOfVoxel(int x, int y, int z) => Voxels.CellOf(x, y, z).D000;
+    public sbyte DensityOfVoxel(int x, int y, int z) => (sbyte)Voxels.CellOf(x, y, z);
 
     /// <summary>Returns the material of one voxel without edits. For air, it is the material that rock would have there.</summary>
     public Material MaterialOfVoxel(int x, int y, int z) => Voxels.MaterialOf(x, y, z);

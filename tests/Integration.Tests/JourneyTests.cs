@@ -2,7 +2,6 @@ using System.Security.Authentication;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using PlanetarySurvival.AppHost.Tests.Publishing;
-using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
 

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Terrain;
 
@@ -26,8 +25,8 @@ internal sealed class VoxelProbe
     /// <summary>For any caller on this thread, until the next voxel is evaluated.</summary>
     public BoxBounds Bounds { get; } = new();
 
-    /// <summary>The densities of a voxel and of the seven that follow it. The plan of its chunk holds for them too.</summary>
-    public CellCorners CellOf<T>(Tape tape, int x, int y, int z)
+    /// <summary>The plan of the first corner's chunk holds for all eight, because its bounds include the next chunk's first voxels.</summary>
+    public ulong CellOf<T>(Tape tape, int x, int y, int z)
         where T : struct, ILanes<T>
     {
         var plan = PlanOf(tape, x, y, z);
@@ -37,7 +36,7 @@ internal sealed class VoxelProbe
         _interpreter.Run<T, ScatteredVoxels>(tape, plan, new ScatteredVoxels(_voxel), isFirstOnly: true);
         var densities = 0UL;
         _interpreter.Store<T>(plan.Results.First, count: 8, ref Unsafe.As<ulong, byte>(ref densities));
-        return new CellCorners(densities);
+        return densities;
     }
 
     public Material MaterialOf(Tape tape, int x, int y, int z)

@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Space;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Terrain;
 
@@ -20,7 +19,8 @@ internal sealed class VoxelSource(Tape tape, float highestMetres)
     /// <summary>The distance from the centre beyond which there is only air.</summary>
     public double SkyMetres { get; } = tape.RadiusMetres + highestMetres + VoxelDensity.SaturatedMetres;
 
-    public CellCorners CellOf(int x, int y, int z) => IsSky(x, y, z) ? CellCorners.Uniform(VoxelDensity.Min)
+    /// <summary>The densities of eight voxels. That of (x + i, y + j, z + k) is in byte i + 2 j + 4 k.</summary>
+    public ulong CellOf(int x, int y, int z) => IsSky(x, y, z) ? unchecked((byte)VoxelDensity.Min) * 0x0101010101010101UL
         : LaneWidth.Best > 4 ? VoxelProbe.Mine.CellOf<Lanes8>(tape, x, y, z) : VoxelProbe.Mine.CellOf<Lanes4>(tape, x, y, z);
 
     public Material MaterialOf(int x, int y, int z) => IsSky(x, y, z) ? Material.Stone : VoxelProbe.Mine.MaterialOf(tape, x, y, z);

@@ -42,7 +42,7 @@ public sealed class VoxelField
     // A direct-mapped cache of the chunks that were read last, with room for those of a few hundred players. The eight around any corner all fit.
     private readonly NearChunk[] _near = new NearChunk[NearChunks];
     private readonly ChunkTable<HeldChunk> _chunks = new();
-    private readonly (ChunkId Chunk, int Index, CellCorners Densities)[] _generated = new (ChunkId, int, CellCorners)[2048];
+    private readonly (ChunkId Chunk, int Index, ulong Densities)[] _generated = new (ChunkId, int, ulong)[2048];
     private readonly KnownKinds _kinds;
     private readonly DeltaBlocks _blocks;
     private readonly ChunkVoxels[] _spares = new ChunkVoxels[SparesMax];
@@ -385,7 +385,7 @@ public sealed class VoxelField
         ref var cached = ref _generated[((x >> 1) + 67 * (y >> 1) + 541 * (z >> 1)) & (_generated.Length - 1)];
         if (cached.Chunk != id || cached.Index != index)
             cached = (id, index, Planet.Voxels.CellOf(x & ~1, y & ~1, z & ~1));
-        return (sbyte)(cached.Densities.Packed >> 8 * ((x & 1) + 2 * (y & 1) + 4 * (z & 1)));
+        return (sbyte)(cached.Densities >> 8 * ((x & 1) + 2 * (y & 1) + 4 * (z & 1)));
     }
 
     private DeltaOutcome TakeDelta(ChunkId id, ReadOnlySpan<byte> bytes, Taking taking)

@@ -63,8 +63,8 @@ public class RandomPlanetTests
             var (x, y, z) = (32 * chunk.X + Step(), 32 * chunk.Y + Step(), 32 * chunk.Z + Step());
             var expected = Enumerable.Range(0, 8).Select(corner => PlainValues(planet, x + corner % 2, y + corner / 2 % 2, z + corner / 4))
                 .Select(values => (byte)Rounded(values[(int)Output.Density])).ToArray();
-            Assert.Equal(expected, BitConverter.GetBytes(VoxelProbe.Mine.CellOf<Lanes4>(planet.Voxels.Tape, x, y, z).Packed));
-            Assert.Equal(expected, BitConverter.GetBytes(VoxelProbe.Mine.CellOf<Lanes8>(planet.Voxels.Tape, x, y, z).Packed));
+            Assert.Equal(expected, BitConverter.GetBytes(VoxelProbe.Mine.CellOf<Lanes4>(planet.Voxels.Tape, x, y, z)));
+            Assert.Equal(expected, BitConverter.GetBytes(VoxelProbe.Mine.CellOf<Lanes8>(planet.Voxels.Tape, x, y, z)));
         }
 
         int Step() => random.Next(2) == 0 ? 31 : random.Next(32);
