@@ -17,7 +17,7 @@ var account = new { name = "grace", password = "a long password" };
 gateway.DefaultRequestHeaders.Authorization = new("Bearer", (await PostAsync<Login>("v1/sessions", account)).Token);
 
 GameTicket ticket;
-var (closed, refusals) = (default(DenyReason?), 0);
+var (refusal, refusals) = (default(DenyReason?), 0);
 var connections = new Dictionary<string, (NetManager Manager, TicketLayer Layer)>();
 var (primary, firstServer, isLeaving) = (default(NetPeer), default(NetPeer), false);
 var (me, region, applied) = (default(Snapshot), default(RegionId), 0u);
@@ -31,11 +31,11 @@ for (var tick = 0; tick < 10_000 && await ticks.WaitForNextTickAsync(); tick++)
     foreach (var (manager, layer) in connections.Values.ToArray())
     {
         manager.PollEvents();
-        closed = layer.Refused ?? closed;
+        refusal = layer.Refused ?? refusal;
     }
 
-    // Most refusals pass. For example, the player's region may have moved to another server since the ticket was issued.
-    if (primary is null && closed is { } reason)
+    // Most refusals are temporary. For example, the player's region may have moved to another server since the ticket was issued.
+    if (primary is null && refusal is { } reason)
     {
         if (refusals++ == 20 || reason is DenyReason.Version or DenyReason.Malformed or DenyReason.TicketInvalid or DenyReason.Replaced
             or DenyReason.Misconduct or DenyReason.Kicked)
@@ -68,7 +68,7 @@ async Task JoinAsync()
     foreach (var (manager, _) in connections.Values)
         manager.Stop();
     connections.Clear();
-    (ticket, closed) = (await PostAsync<GameTicket>("v1/tickets", null), null);
+    (ticket, refusal) = (await PostAsync<GameTicket>("v1/tickets", null), null);
     if (ticket.LiteNetLibPort == 0)
         throw new InvalidOperationException("The mesh does not offer LiteNetLib: Endpoints:LiteNetLibOffset is not set.");
 
@@ -86,8 +86,8 @@ void Connect(string server, string host, int port, ConnectReason reason, byte[] 
     listener.NetworkReceiveEvent += (peer, reader, _, _) => Receive(peer, reader.GetRemainingBytesSpan());
     listener.PeerDisconnectedEvent += (_, info) =>
     {
-        closed = info.AdditionalData.AvailableBytes > 0 ? (DenyReason)info.AdditionalData.GetByte() : DenyReason.None;
-        Console.WriteLine($"{server} disconnected: {(closed == DenyReason.None ? info.Reason : closed)}.");
+        refusal = info.AdditionalData.AvailableBytes > 0 ? (DenyReason)info.AdditionalData.GetByte() : DenyReason.None;
+        Console.WriteLine($"{server} disconnected: {(refusal == DenyReason.None ? info.Reason : refusal)}.");
     };
     var manager = new NetManager(listener, new Encryption(layer))
     {

@@ -30,7 +30,8 @@ public sealed class WalkTests(MeshApplication mesh) : Phase
         // Whoever runs the server sees the player and the way to it.
         using var server = mesh.App.CreateHttpClient(walker.Read(client => client.Server), "http");
         await Wait.UntilAsync(
-            async () => (await server.GetFromJsonAsync<Presence[]>("/v1/players"))!.Any(player => player.RoundTripMilliseconds > 0), "a measured player");
+            async () => (await server.GetFromJsonAsync<Presence[]>("/v1/players"))!.Any(player => player.RoundTripMilliseconds > 0),
+            "a measured player");
     }
 
     private sealed record Presence(double RoundTripMilliseconds);

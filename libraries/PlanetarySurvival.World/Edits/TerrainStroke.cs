@@ -238,7 +238,7 @@ internal ref struct TerrainStroke
     {
         ChunkKind.Air => VoxelDensity.Min,
         ChunkKind.Rock => VoxelDensity.Max,
-        _ => _field.Planet.DensityOfVoxel(x, y, z),
+        _ => _field.GeneratedDensity(ChunkId.OfVoxel(x, y, z), x, y, z),
     };
 
     private readonly byte MaterialOf(int x, int y, int z, int index)

@@ -25,7 +25,7 @@ internal sealed class VoxelProbe
     /// <summary>For any caller on this thread, until the next voxel is evaluated.</summary>
     public BoxBounds Bounds { get; } = new();
 
-    /// <summary>The plan of the first corner's chunk holds for all eight, because its bounds include the next chunk's first voxels.</summary>
+    /// <summary>One chunk's plan holds for all eight corners, because its bounds include the next chunk's first voxels.</summary>
     public ulong CellOf<T>(Tape tape, int x, int y, int z)
         where T : struct, ILanes<T>
     {

@@ -9,9 +9,9 @@ using PlanetarySurvival.World.Terrain;
 namespace PlanetarySurvival.World.Voxels;
 
 /// <summary>
-/// The terrain of one simulation: the planet, a cache of loaded chunks, and all edits. Voxels of a chunk that is not loaded are computed on demand, which
-/// is slower but bit-identical; no call waits for a chunk or generates a whole one. Chunks that are all air or all rock need no voxel storage. Everything
-/// outside the range of chunk coordinates is air. Not thread-safe.
+/// The terrain of one simulation: the planet, a cache of loaded chunks, and all edits. Voxels of a chunk that is not loaded are computed
+/// on demand, which is slower but bit-identical; no call waits for a chunk or generates a whole one. Chunks that are all air or all rock
+/// need no voxel storage. Everything outside the range of chunk coordinates is air. Not thread-safe.
 /// </summary>
 /// <remarks>
 /// Limits: at most <see cref="ChunksMax"/> chunks are loaded; the least recently wanted one is evicted, and its edits are kept. Edits are rejected beyond
@@ -379,7 +379,7 @@ public sealed class VoxelField
     }
 
     // A direct-mapped cache of blocks of 2³ voxels: a body in a chunk that is not loaded reads the same few in every tick.
-    private sbyte GeneratedDensity(ChunkId id, int x, int y, int z)
+    internal sbyte GeneratedDensity(ChunkId id, int x, int y, int z)
     {
         var index = ChunkVoxels.IndexOf(x & ~1, y & ~1, z & ~1);
         ref var cached = ref _generated[((x >> 1) + 67 * (y >> 1) + 541 * (z >> 1)) & (_generated.Length - 1)];
