@@ -85,6 +85,10 @@ public sealed partial class GameClient
             case MessageKind.ServerTime when ServerTime.TryRead(message, out var time):
                 _worldClock.Hear(time, _clock.Now, Network.RoundTrip);
                 break;
+            case MessageKind.PlantedKinds when PlantedKinds.TryRead(message, out var planted):
+                if (connection == _session.Primary)
+                    OpenScenery(planted.Kinds);
+                break;
             case MessageKind.ComponentUpdates:
                 if (connection == _session.Primary)
                     OnComponents(message);
@@ -116,6 +120,7 @@ public sealed partial class GameClient
         {
             Field = _openGround(own ?? new Planet(welcome.PlanetSeed, (int)welcome.PlanetRadiusMetres));
             _ground.Clear();
+            OpenScenery(planted: 0);
         }
 
         _chat.Follow();
@@ -205,7 +210,12 @@ public sealed partial class GameClient
         Observer?.OnFollowed(first, isRenumbered: _inputs.CountOffset != numbering);
     }
 
-    private void TellTerrain() => _session.Primary!.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
+    private void TellTerrain()
+    {
+        // A server that does not know the game yet would send each chunk again without its pieces.
+        SayHello();
+        _session.Primary!.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
+    }
 
     private void Hear(uint tick, SeenWorld world)
     {

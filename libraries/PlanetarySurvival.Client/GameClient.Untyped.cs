@@ -7,7 +7,11 @@ namespace PlanetarySurvival.Client;
 public sealed partial class GameClient
 {
     /// <summary>Goes on with a later build of the same game. Components are kept as bytes, so they need no conversion.</summary>
-    internal void ReplaceGame(GameDefinition game) => _components.Game = game;
+    internal void ReplaceGame(GameDefinition game)
+    {
+        _components.Game = game;
+        OpenScenery(Scenery?.Planted ?? 0);
+    }
 
     /// <summary>The components that the client is sent of an entity, and their block. There are none until it has arrived.</summary>
     internal IEnumerable<Layout> ComponentsOf(EntityId entity, out ReadOnlySpan<byte> block)

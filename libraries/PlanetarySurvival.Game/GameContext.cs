@@ -108,7 +108,7 @@ public abstract partial class GameContext
     public abstract Entity? FindAsSeen(EntityId id);
 
     /// <summary>
-    /// Returns the first terrain, solid structure, player or entity of the game along a ray, other than <see cref="Self"/>; or null.
+    /// Returns the first terrain, solid structure, piece, plant, player or entity of the game along a ray, other than <see cref="Self"/>; or null.
     /// Players and walkers are capsules, and other entities are spheres. They are where the server has them now.
     /// </summary>
     /// <param name="ray">It must begin and end within <see cref="RangeMetresMax"/>.</param>
@@ -127,7 +127,7 @@ public abstract partial class GameContext
     /// <param name="metres">Its length.</param>
     public abstract GameRayHit? RaycastAsSeen(GameRay ray, double metres);
 
-    /// <summary>Whether neither terrain nor a structure lies between <see cref="Self"/> and another entity.</summary>
+    /// <summary>Whether nothing solid lies between <see cref="Self"/> and another entity.</summary>
     public abstract bool Sees(Entity other);
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.Text;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.Game;
@@ -35,6 +36,7 @@ public sealed class GameDefinition
         game.Define(declared);
         Content = declared.Items;
         _declarePlanet = declared.DeclarePlanet;
+        Blueprints = declared.Blueprints;
         Players = declared.Players;
         Handlers = declared.Handlers;
         LootLifetime = declared.LootLifetime;
@@ -75,6 +77,8 @@ public sealed class GameDefinition
 
     /// <summary>The game's items, recipes, technologies and structures.</summary>
     public GameContent Content { get; }
+
+    internal IReadOnlyDictionary<uint, Blueprint> Blueprints { get; }
 
     internal EntityType Players { get; }
 
@@ -161,6 +165,9 @@ public sealed class GameDefinition
         }
 
         var planet = new Planet(seed, declared);
+        if (Content.Plants.FirstOrDefault(kind => kind.Field is { } name && !planet.Fields.Contains(name)) is { } plant)
+            throw new InvalidOperationException($"The plant '{plant.Name}' grows by the field '{plant.Field}', which the planet lacks.");
+
         return planet.Design.Materials.Where(material => Content.Find(material) is null).ToArray() is [var missing, ..]
             ? throw new InvalidOperationException($"The planet has material {(int)missing}, but the content has no item of that number.")
             : planet;

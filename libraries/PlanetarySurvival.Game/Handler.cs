@@ -60,4 +60,7 @@ internal enum PlayerEvent
 
     /// <summary>A question.</summary>
     ReadsCopy,
+
+    /// <summary>A question, whose answer is <see cref="GameContext.Clan"/>.</summary>
+    BuildsFor,
 }

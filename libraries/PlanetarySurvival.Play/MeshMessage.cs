@@ -25,7 +25,7 @@ internal sealed class MeshMessage(int id, TerrainMesh mesh, GameClient client)
     private readonly Vector3 _position = mesh.Origin.RelativeTo(client.Origin);
     private readonly Planet _planet = client.Planet!;
     private readonly bool _isEdited = mesh.Level == 0 &&
-        Enumerable.Range(0, 8).Any(i => client.Field!.DeltaOf(ChunkId.At(mesh.Origin).Neighbour(-(i & 1), -(i >> 1 & 1), -(i >> 2))) is not null);
+        Enumerable.Range(0, 8).Any(i => client.Field!.DeltaOf(ChunkId.At(mesh.Origin).Neighbour(-(i & 1), -(i >> 1 & 1), -(i >> 2))) is { Voxels: > 0 });
 
     public byte[] ToBytes()
     {

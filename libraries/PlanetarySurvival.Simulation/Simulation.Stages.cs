@@ -46,6 +46,7 @@ public sealed partial class Simulation
     private readonly IdleSeats _idleSeats;
     private readonly StatusBoard _board;
     private readonly ChatStage _chat;
+    private readonly Regrowth _regrowth;
     private readonly GameStage _game;
     private readonly ParcelPoll _parcels;
     private readonly InputStage _inputs;
@@ -106,29 +107,36 @@ public sealed partial class Simulation
 
         // Chat and Building
         _chat = new ChatStage(context, players, _sessions);
-        var edits = new TerrainTools(context, regions, terrain, players, updates, _ghosts, structures);
+        var grounded = new GroundedEntities(regions, terrain, _entities);
+        var edits = new TerrainTools(context, regions, terrain, players, updates, _ghosts, structures, solids, grounded);
+        var space = new OccupiedSpace(regions, players, _ghosts, _entities, structures, solids);
+        var scenery = new SceneryEdits(context, regions, terrain, solids, updates, structures);
+        _regrowth = new Regrowth(context, regions, terrain, solids, structures, vicinity, space, scenery);
         var access = new Access(context);
         var networks = new MachineNetworks(context, regions, structures, access, _entityLists);
         var links = new BorderLinks(context, structures, networks);
         var contents = new StructureContents(context, regions, networks, links);
-        var construction = new Construction(context, regions, terrain, players, structures, networks, access);
+        var construction = new Construction(context, regions, terrain, solids, structures, networks, access, space, _regrowth);
 
         // Rules and Gameplay
         var surroundings = new Surroundings(context, regions, players, _ghosts, _entities, new LagCompensation(context, _scene.Scene));
         var routes = new MessageRoutes(context, regions, surroundings);
         var places = new PlaceEffects(context, regions, edits, openGround);
-        Messages = new Messages(context, regions, players, routes, places, new StructureEffects(context, solids, contents, construction));
+        Messages = new Messages(
+            context, regions, players, routes, places, new StructureEffects(context, solids, contents, construction),
+            new PieceEffects(context, solids, scenery, space, _regrowth));
         _parcels = new ParcelPoll(context, regions, players);
         var subscriptions = new Subscriptions(context, regions, players);
         _game = new GameStage(
             context, regions, terrain, solids, players, surroundings, Messages, access, contents, structures, subscriptions,
-            _chat.Filters, isolation.HandlersOff);
+            _chat.Filters, _copies, isolation.HandlersOff);
         RemoteActions = new RemoteActions(context, regions, players, edits, _game);
         var uses = new StructureActions(context, solids, contents, access, _game);
         var trades = new Trades(context, solids, players, _ghosts, RemoteActions, _chat.Filters);
         var piles = new DropPiles(context, regions, solids);
+        var pieces = new PieceActions(context, solids, scenery, space, access, _game);
         var actions = new ActionStage(
-            context, regions, terrain, solids, edits, RemoteActions, _entities, trades, uses, construction, piles, _game);
+            context, regions, terrain, solids, edits, RemoteActions, _entities, trades, uses, construction, piles, pieces, scenery, _game);
         _inputs = new InputStage(context, terrain, solids, players, actions, _game);
         _bodies = new BodyStage(context, regions, terrain, solids, players);
 
@@ -158,9 +166,10 @@ public sealed partial class Simulation
         [
             idleRegions.SelectDue, isolation.Step, _loading.Step, structures.Step, BeginRegions, Paging.Step, access.Step,
             new Absences(context, players, _game).Step, _idleSeats.Step,
-            new Entrances(context, terrain, solids, players, structures, access, openGround).Step, teleports.Step, ApplyInputs,
+            new Entrances(context, terrain, solids, players, structures, access, openGround, _game.ClanOf).Step, teleports.Step, ApplyInputs,
             new BaseStage(context, players, networks, links, _ghosts, vicinity).Step,
-            new StrayStructures(context, regions, networks).Step, piles.Step, MoveBodies, _game.Step, RemoteActions.Step, Transfers.Step,
+            new StrayStructures(context, regions, networks).Step, _regrowth.Step,
+            piles.Step, MoveBodies, _game.Step, RemoteActions.Step, Transfers.Step,
             handOver.Step, _saves.Step, checkpointRequests.Step, _database.Step, _directives.Step, _parcels.Step, Backlog.Step,
 
             // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
@@ -214,6 +223,7 @@ public sealed partial class Simulation
         _entities.FollowMap();
         _feeds.FollowMap();
         _copies.FollowMap();
+        _regrowth.Restart();
         _sessions.FollowMap();
         _board.Publish();
     }

@@ -190,6 +190,9 @@ public sealed partial class Simulation
         _game.Activate(game, HandlerTimes, recorded);
     }
 
+    /// <summary>The world has these of the game's plants from now on; see <see cref="PlantedKinds"/>.</summary>
+    internal void Plant(ulong kinds) => _game.Plant(kinds);
+
     /// <summary>An operator says something to all players of the mesh; the others are told by their own servers.</summary>
     internal void Announce(in Announcement announcement) => _chat.Announcements.Add(announcement);
 

@@ -1,11 +1,18 @@
+using System.Numerics;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Pieces;
+using PlanetarySurvival.World.Plants;
+using PlanetarySurvival.World.Space;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>What a simulated player's <c>GameClient</c> knows. Its place and items are predicted; the rest is a round trip old.</summary>
 public sealed class Bot
 {
+    private const double NearMetres = 20;
+
     private readonly SimulatedPlayer _player;
     private readonly WholeMesh _mesh;
 
@@ -37,6 +44,10 @@ public sealed class Bot
     internal Dictionary<PlayerAction, byte[]?> Tails { get; } = [];
 
     private GameDefinition Game => _mesh.Game!.Game;
+
+    private Scenery? Scenery => _player.Client.Scenery;
+
+    private DoubleVector Feet => DoubleVector.From(Place);
 
     /// <summary>Returns one of its own components.</summary>
     public TComponent Own<TComponent>()
@@ -91,6 +102,33 @@ public sealed class Bot
         Tails[encoded] = tail;
         return encoded;
     }
+
+    /// <summary>Returns the nearest piece within 20 m, of one kind or any; null if there is none.</summary>
+    public Piece? NearestPiece(string? kind = null) => Scenery?.PiecesNear(Feet, NearMetres)
+        .Where(piece => kind is null || piece.Kind == Content.PieceNamed(kind).Number)
+        .OrderBy(piece => (piece.Middle - Feet).LengthSquared).Cast<Piece?>().FirstOrDefault();
+
+    /// <summary>Returns the nearest standing plant within about 20 m; null if there is none.</summary>
+    public Plant? NearestPlant()
+    {
+        var plants = new List<Plant>();
+        Scenery?.Plants?.AddNear(Feet, NearMetres, plants);
+        return plants.Where(plant => Scenery!.Plants!.Stands(plant)).MinBy(plant => plant.Foot.DistanceMetres(Place));
+    }
+
+    /// <summary>
+    /// Returns the action that places a piece where the bot looks, as <c>GameClient.SiteFor</c> finds it; none if it cannot go there.
+    /// </summary>
+    /// <param name="kind">The name of a piece.</param>
+    /// <param name="direction">From its eyes, along the world axes: y is up.</param>
+    public PlayerAction PlacePiece(string kind, Vector3 direction) =>
+        _player.Client.SiteFor(Content.PieceNamed(kind), Vertical.Above(Place, 1.6).RelativeTo(_player.Client.Origin), direction)
+            is { Refusal: ActionRefusal.None } site ? site.Wish(Hand.Right).From(Place) : default;
+
+    /// <summary>Returns the action that harvests a plant, or strikes, mends or dismantles a piece.</summary>
+    /// <param name="kind"><see cref="PlayerActionKind.Harvest"/>, or one of the three kinds for a piece.</param>
+    /// <param name="id">Of the plant or piece.</param>
+    public static PlayerAction ActOn(PlayerActionKind kind, ulong id) => new(kind, Hand.Right, default, 0, 0, 0, 0, id);
 
     /// <summary>Returns the entity in one of its hands; none if that is empty.</summary>
     public EntityId HeldIn(Hand hand) => _player.Client.HeldIn(hand);

@@ -2,6 +2,8 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Pieces;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Voxels;
 
@@ -23,6 +25,12 @@ public sealed class Census
     /// <summary>The messages that have been sent, and have neither arrived nor expired. Timers count too.</summary>
     public int PendingMessages => Entities.Count(IsPending);
 
+    /// <summary>All pieces.</summary>
+    public IEnumerable<Piece> Pieces => Scenery.SelectMany(chunk => chunk.Pieces);
+
+    /// <summary>The plants that have been harvested, or have given way to a building, and have not grown back.</summary>
+    public int Stumps => Scenery.Sum(chunk => chunk.Stumps.Length);
+
     internal List<(PlayerId Id, Inventory Inventory, PlayerGameState Game)> Carriers { get; } = [];
 
     internal List<EntityRecord> Entities { get; } = [];
@@ -34,6 +42,11 @@ public sealed class Census
     internal Dictionary<ChunkId, byte[]> EditedChunks { get; } = [];
 
     internal IEnumerable<Message> Messages => Entities.Where(IsPending).Select(entity => BodilessFormat.Read(entity).Content!.Value);
+
+    private ChunkScenery[] Scenery => field ??=
+    [
+        .. EditedChunks.Values.Where(delta => !ChunkDelta.SceneryIn(delta).IsEmpty).Select(delta => new ChunkScenery(ChunkDelta.SceneryIn(delta))),
+    ];
 
     /// <summary>Returns a component of every player and entity that has it.</summary>
     public IEnumerable<(EntityId Id, TComponent Value)> All<TComponent>()
@@ -60,13 +73,14 @@ public sealed class Census
     }
 
     /// <summary>
-    /// Returns the units of an item that are carried, stored, held, sent, built into structures or lying about, less those that the
-    /// simulator itself has granted by mail.
+    /// Returns the units of an item that are carried, stored, held, sent, built into structures and pieces or lying about, less those
+    /// that the simulator itself has granted by mail.
     /// </summary>
     public long Units(string item)
     {
         var id = _game!.Content.ItemNamed(item).Id;
         return Carriers.Sum(player => (long)new Stock(player.Inventory, player.Game.Bag)[id]) +
+            Pieces.Sum(piece => (long)_game.Content.FindPiece(piece.Kind)!.Cost[id]) +
             Entities.Sum(entity => (long)entity.Items(_game.Content)[id]) - Grants.Sum(grant => (long)grant[id]);
     }
 

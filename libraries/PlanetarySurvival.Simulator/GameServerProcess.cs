@@ -174,6 +174,7 @@ internal sealed partial class GameServerProcess : Process
         }
 
         var givenUp = ComponentSet.Of(_mesh.Database.GivenUp);
+        _simulation.Plant(_mesh.Game.HasPlants ? _mesh.Content.AllPlants : 0);
         _simulation.ActivateGame(new RecordedComponents(default, givenUp));
         GiveUpInTime(givenUp);
         _simulation.Transaction?.Committed = (region, effects) => GameLedger.Note(region, effects, _mesh.Game!.Game);

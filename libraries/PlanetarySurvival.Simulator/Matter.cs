@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Simulator;
 
 /// <summary>
 /// Units of each material that are carried, stored, built or lie about, and that edits put into the ground, less those that they took
-/// out. Only gathering, burning coal and some recipes change the sums, and those are left out, so an edit or an item that is lost or
+/// out. Only gathering, burning coal, some recipes and harvests change the sums, and those are left out, so an edit or an item that is lost or
 /// doubled shows. What mail and a game's handlers add is subtracted.
 /// </summary>
 internal sealed class Matter(WholeMesh mesh)
@@ -31,7 +31,8 @@ internal sealed class Matter(WholeMesh mesh)
     private int[] Unconserved => field ??=
     [
         .. Enumerable.Range(0, MaterialAmounts.MaterialsMax).Where(material => material == (int)Material.Coal || mesh.Content.Recipes.Any(
-            recipe => mesh.Content.MaterialsOf(recipe.Inputs)[material] != mesh.Content.MaterialsOf(recipe.Outputs)[material])),
+            recipe => mesh.Content.MaterialsOf(recipe.Inputs)[material] != mesh.Content.MaterialsOf(recipe.Outputs)[material]) ||
+            mesh.Content.Plants.Any(plant => mesh.Content.MaterialsOf(plant.Gives)[material] > 0)),
     ];
 
     /// <summary>How often the running mesh was compared.</summary>
@@ -238,6 +239,8 @@ internal sealed class Matter(WholeMesh mesh)
             sum[(int)field.Planet.MaterialOfVoxel(x, y, z)] -= VoxelContent.Of(field.Planet.DensityOfVoxel(x, y, z));
         }
 
+        foreach (var piece in delta.Scenery?.Pieces ?? [])
+            Add(ref sum, mesh.Content.FindPiece(piece.Kind)!.Cost);
         return sum;
     }
 }

@@ -21,6 +21,9 @@ public sealed class MeshSimulator(GameDefinition game)
     /// <summary>Whether the sum of each raw material is checked. Turn it off for bots that gather, or that run miners.</summary>
     public bool ChecksMatter { get; set; } = true;
 
+    /// <summary>Whether the game's plants grow, as in a new world. Turn it off for bots that trees would be in the way of.</summary>
+    public bool HasPlants { get; set; } = true;
+
     internal GameDefinition Game { get; } = game;
 
     /// <summary>Whether handlers are meant to loop or recurse without end, which then is no violation.</summary>

@@ -33,7 +33,7 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     public ActionView View { get; init; }
 
     /// <summary>Whether only a server that runs the game can read it.</summary>
-    public bool NeedsGame => Kind == PlayerActionKind.Game || WideNumber != 0 || Encoded.IsWide;
+    public bool NeedsGame => Kind >= PlayerActionKind.Game || WideNumber != 0 || Encoded.IsWide;
 
     /// <summary>A ball of ground. Throws if its radius cannot be sent.</summary>
     public static ActionWish Ball(PlayerActionKind kind, Hand hand, WorldPosition place, float radiusMetres, Material material)

@@ -14,15 +14,21 @@ internal sealed class KnownGround
     private readonly HashSet<ChunkId> _changed = [];
     private readonly byte[] _message = new byte[GroundHeld.SizeMax];
 
+    public Dictionary<ChunkId, ulong>.KeyCollection Chunks => _stamps.Keys;
+
     /// <summary>Puts edits into the ground. False if they cannot be read, or there is no more room for edits.</summary>
     public bool Take(in GroundDelta delta, VoxelField field)
     {
-        Mark(delta.Chunk, field);
+        // Pieces and plants are in no mesh.
+        var hasMesh = ChunkDelta.HasVoxels(delta.Delta) || (!delta.IsChange && field.DeltaOf(delta.Chunk) is { Voxels: > 0 });
+        if (hasMesh)
+            Mark(delta.Chunk, field);
         var outcome = delta.IsChange ? field.ApplyChange(delta.Chunk, delta.Delta) : field.LoadDelta(delta.Chunk, delta.Delta);
         if (outcome != DeltaOutcome.Taken)
             return false;
 
-        Mark(delta.Chunk, field);
+        if (hasMesh)
+            Mark(delta.Chunk, field);
         if (delta.Stamp == 0)
             _stamps.Remove(delta.Chunk);
         else

@@ -28,8 +28,9 @@ internal sealed class CubeMesher(Planet planet, bool hasFarCaves = true)
 
     public void CopyEdits(ChunkId chunk, VoxelField source)
     {
-        var length = source.EncodeDelta(chunk, _delta);
-        var outcome = _field.LoadDelta(chunk, length == 0 ? ChunkDelta.None : _delta.AsSpan(0, length));
+        var next = 0;
+        var length = source.EncodeDelta(chunk, _delta, ref next, withScenery: false);
+        var outcome = _field.LoadDelta(chunk, _delta.AsSpan(0, length));
         if (outcome != DeltaOutcome.Taken)
             throw new InvalidOperationException($"The {length} bytes of edits of chunk {chunk} could not be copied: {outcome}.");
     }

@@ -54,7 +54,7 @@ internal sealed class MeshTree
         foreach (var cube in Cube.Of(ChunkId.At(centre)).Around(_detailMetres / ChunkId.EdgeMetres + 4))
         {
             var chunk = new ChunkId(cube.X, cube.Y, cube.Z);
-            if (source.DeltaOf(chunk) is not null && !_mesher.HasEdits(chunk))
+            if (source.DeltaOf(chunk) is { Voxels: > 0 } && !_mesher.HasEdits(chunk))
                 Edit(chunk, source);
         }
     }

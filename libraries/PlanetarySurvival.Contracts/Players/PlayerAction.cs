@@ -52,6 +52,21 @@ public enum PlayerActionKind : byte
 
     /// <summary>An action that the game defines. Send it only after a <see cref="ComponentUpdate"/> message has shown that the world runs the game.</summary>
     Game = 15,
+
+    /// <summary>Places a piece. This kind and the later ones need <see cref="ProtocolExtensions.Scenery"/>.</summary>
+    PlacePiece = 16,
+
+    /// <summary>Deals one damage point to a piece.</summary>
+    StrikePiece = 17,
+
+    /// <summary>Repairs some of a piece's damage.</summary>
+    MendPiece = 18,
+
+    /// <summary>Dismantles a piece.</summary>
+    DismantlePiece = 19,
+
+    /// <summary>Harvests a plant.</summary>
+    Harvest = 20,
 }
 
 /// <summary>
@@ -75,11 +90,13 @@ public enum PlayerActionKind : byte
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind      1 dig, 2 fill, 3 take, 4 drop, 5 craft, 6 learn, 7 trade, 8 build, 9 store, 10 fetch, 11 dismantle, 12 instruct, 13 strike, 14 mend,
-///                         15 game
+///                         15 game, 16 place a piece, 17 strike one, 18 mend one, 19 dismantle one, 20 harvest
 ///      1     1  Hand      bit 7: right hand; bit 6: IsWide; bits 0 to 4: Item
-///      2     1  Size      radius in 1/16 m; quantity in 64 material units or in pieces; craft count; or recipe number
+///      2     1  Size      radius in 1/16 m; quantity in 64 material units or in pieces; craft count; recipe number; or kind of piece
 ///      3     6  X, Y, Z   1/1024 m from the point between the feet, along the world axes; for a trade, the item and Size asked for, and 0
-///      9     8  Target    id of the body or player; number of the recipe, technology or structure type; otherwise 0
+///      9     8  Target    id of the body or player; number of the recipe, technology or structure type; otherwise 0.
+///                         The id of a piece or plant. To place a piece: the key of its grid (upper half) and its spot in that;
+///                         or, to begin a grid at X, Y, Z, its yaw
 /// </code></remarks>
 public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Item Item, byte Size, short X, short Y, short Z, ulong Target)
 {
@@ -150,7 +167,7 @@ public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Ite
     {
         var kind = (PlayerActionKind)reader.Byte();
         var hand = reader.Byte();
-        if (kind is PlayerActionKind.None or > PlayerActionKind.Game || (hand & ~(RightHand | Wide | ItemMask)) != 0)
+        if (kind is PlayerActionKind.None or > PlayerActionKind.Harvest || (hand & ~(RightHand | Wide | ItemMask)) != 0)
             reader.Fail();
 
         return new PlayerAction(

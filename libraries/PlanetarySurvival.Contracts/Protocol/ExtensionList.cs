@@ -32,6 +32,12 @@ public enum ProtocolExtensions : uint
 
     /// <summary>The server sends <see cref="Protocol.ServerTime"/>.</summary>
     ServerTime = 64,
+
+    /// <summary>
+    /// A client that names the game gets pieces and harvested plants in its terrain edits, and <see cref="PlantedKinds"/>. A game with
+    /// pieces or plants requires it.
+    /// </summary>
+    Scenery = 128,
 }
 
 /// <summary>
@@ -44,7 +50,7 @@ public enum ProtocolExtensions : uint
 /// offset  size  field
 ///      0     1  Kind        9, or 26 for the answer
 ///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks; bit 3: far tier;
-///                           bit 4: teleports; bit 5: two hands; bit 6: server time
+///                           bit 4: teleports; bit 5: two hands; bit 6: server time; bit 7: scenery
 /// </code></remarks>
 public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Extensions)
 {
@@ -54,7 +60,7 @@ public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Ex
     /// <summary>All that this build knows.</summary>
     internal const ProtocolExtensions Known =
         ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks | ProtocolExtensions.FarTier |
-        ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands | ProtocolExtensions.ServerTime;
+        ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands | ProtocolExtensions.ServerTime | ProtocolExtensions.Scenery;
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)

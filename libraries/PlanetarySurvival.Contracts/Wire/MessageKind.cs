@@ -91,4 +91,7 @@ public enum MessageKind : byte
 
     /// <summary><see cref="Protocol.ServerTime"/>, reliable. Sent only with <see cref="ProtocolExtensions.ServerTime"/>.</summary>
     ServerTime = 30,
+
+    /// <summary><see cref="Protocol.PlantedKinds"/>, reliable. Sent only with <see cref="ProtocolExtensions.Scenery"/>.</summary>
+    PlantedKinds = 31,
 }

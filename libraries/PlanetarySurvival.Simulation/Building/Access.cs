@@ -1,3 +1,5 @@
+using PlanetarySurvival.World.Pieces;
+
 namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>
@@ -27,6 +29,10 @@ internal sealed class Access(TickContext context)
 
     /// <summary>Whether a player may take from an owner's structures; null while that is not known, which grants nothing.</summary>
     public bool? Allows(PlayerId owner, PlayerId player) => owner == player ? true : Want(owner).Friends?.Contains(player);
+
+    /// <summary>Whether a player may extend or mend a piece, given its clan; null while that is not known.</summary>
+    public bool? Allows(in Piece piece, PlayerId player, BodyId clan) =>
+        !piece.Clan.IsNone ? piece.Clan == clan : piece.Builder.IsNone ? false : Allows(piece.Builder, player);
 
     /// <summary>What an action is told that needs such an answer.</summary>
     public static ActionRefusal Refusal(bool? isAllowed) => isAllowed switch

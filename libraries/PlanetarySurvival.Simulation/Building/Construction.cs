@@ -5,20 +5,19 @@ using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>Builds structures. A structure belongs to the region that contains its centre, so its builder has to be in that region.</summary>
 internal sealed class Construction(
-    TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, KnownStructures structures,
-    MachineNetworks networks, Access access)
+    TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, KnownStructures structures,
+    MachineNetworks networks, Access access, OccupiedSpace space, Regrowth regrowth)
 {
     /// <summary>Builds, or says why not: then nothing has changed.</summary>
     /// <param name="player">The builder, who reaches the place.</param>
     /// <param name="number">The type of structure.</param>
-    /// <param name="place">Where it is to stand; it is set onto the ground there.</param>
+    /// <param name="place">Where it is to stand; it is set onto the ground or piece there.</param>
     /// <param name="built">The structure. With <see cref="ActionRefusal.Elsewhere"/>, the one that another region would hold.</param>
     public ActionRefusal TryBuild(Player player, ulong number, WorldPosition place, out EntityRecord built)
     {
@@ -29,7 +28,7 @@ internal sealed class Construction(
         if (!player.Items.Covers(kind.Cost))
             return ActionRefusal.NotCarried;
 
-        var refusal = TryPlace(player.Region, kind, player.Id, place, player.Yaw, out built);
+        var refusal = TryPlace(player.Region, kind, player.Id, place, player.Yaw, Occupants.All, out built);
         if (refusal != ActionRefusal.None)
             return refusal;
 
@@ -39,21 +38,31 @@ internal sealed class Construction(
         return ActionRefusal.None;
     }
 
-    /// <summary>The same without a cost. Structures that nobody owns leave half of the region's room to players.</summary>
+    /// <summary>The same for the game, without a cost. Plants give way to it.</summary>
     public ActionRefusal TryPlace(
         OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, out EntityRecord built)
     {
+        var refusal = TryPlace(region, kind, owner, place, yaw, Occupants.All & ~Occupants.Plants, out built);
+        if (refusal == ActionRefusal.None)
+            regrowth.Recheck(built.Body.Place);
+        return refusal;
+    }
+
+    // Structures that nobody owns leave half of the region's room to players.
+    private ActionRefusal TryPlace(
+        OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, Occupants occupants, out EntityRecord built)
+    {
         built = default;
-        if (!GroundQueries.TryFloor(terrain.Field, place, BuildRules.FloorMetresMax, out var floor))
+        if (BuildRules.Site(terrain.Field, solids, kind, default, place, yaw) is not { } site)
             return ActionRefusal.Unsupported;
         if (owner.IsNone && region.Entities.StructureCount >= RegionEntities.CountMax / 2)
             return ActionRefusal.Full;
 
-        var body = BuildRules.Standing(kind, region.NextBody(), floor, yaw);
+        var body = site with { Id = region.NextBody() };
         built = EntityRecord.Built(kind, body, New(kind, owner, body));
-        var refusal = BuildRules.Check(terrain.Field, body);
+        var refusal = BuildRules.Check(terrain.Field, body, solids);
         if (refusal == ActionRefusal.None)
-            refusal = CheckSite(built);
+            refusal = CheckSite(built, occupants);
         if (refusal == ActionRefusal.None && !region.Id.Contains(body.Place))
             refusal = ActionRefusal.Elsewhere;
         if (refusal == ActionRefusal.None && !region.Entities.IsWithinShare(built, context.Options))
@@ -77,14 +86,11 @@ internal sealed class Construction(
 
     private Structure New(PlayerId owner, ushort recipe) => new(owner, new MachineState(recipe, 0, default), context.MachineTime, context.MachineTime);
 
-    /// <summary>No player or solid part may be in the way. Building inside a hollow structure, or one around another structure, needs access to that.</summary>
-    private ActionRefusal CheckSite(in EntityRecord built)
+    /// <summary>Nothing may be in the way. Building inside a hollow structure, or one around another structure, needs access to that.</summary>
+    private ActionRefusal CheckSite(in EntityRecord built, Occupants occupants)
     {
-        foreach (var player in players.All)
-        {
-            if (BuildRules.Overlap(built.Body, KinematicCapsule.Of(player.Body, player.Region.Origin)))
-                return ActionRefusal.Blocked;
-        }
+        if (space.IsTaken(SolidBox.Around(built.Body), occupants & ~Occupants.Structures))
+            return ActionRefusal.Blocked;
 
         structures.Update();
         var refusal = ActionRefusal.None;

@@ -3,21 +3,25 @@ using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Movement;
+using PlanetarySurvival.World.Pieces;
 using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Building;
 
 /// <summary>
-/// Checks the place of each login. A new player gets open ground. One who returns inside a closed room, which may have been built since,
+/// Checks the place of each login. A new player gets open ground. One who returns inside a closed room or base, which may have been built since,
 /// stays there only with access to it, and is otherwise put on its roof.
 /// </summary>
 internal sealed class Entrances(
     TickContext context, TerrainLedger terrain, SolidStructures solids, PlayerRoster players, KnownStructures structures, Access access,
-    OpenGround ground)
+    OpenGround ground, Func<Player, BodyId?> clanOf)
 {
     /// <summary>A friend list that has not come by then grants nothing.</summary>
     private const uint WaitTicksMax = 2 * ProtocolLimits.TickRate;
+
+    /// <summary>A base encloses a player if it has a roof and four walls within this distance.</summary>
+    private const double EnclosureMetres = 30;
 
     public void Step()
     {
@@ -49,10 +53,35 @@ internal sealed class Entrances(
         BodyMovement.Move(ref body, default, terrain.Field, solids, player.Region.Origin);
         var feet = WorldPosition.From(player.Region.Origin, body.Position);
         var room = solids.ClosedRoomAround(DoubleVector.From(Vertical.Above(feet, Capsule.MiddleMetres)), outside: default);
-        var mayStay = room is null ? true : access.Allows(structures.All[room.Structure].Entity.Owner, player.Id);
+        var roof = room is null ? RoofOver(feet) : null;
+        var mayStay = room is not null ? access.Allows(structures.All[room.Structure].Entity.Owner, player.Id)
+            : roof is not { Builder.IsNone: false } piece ? true
+            : (piece.Clan.IsNone ? default(BodyId) : clanOf(player)) is { } clan ? access.Allows(piece, player.Id, clan)
+            : null;
         if (mayStay == true)
             player.CompleteEntrance();
         else if (mayStay == false || context.Tick - player.SinceTick > WaitTicksMax)
-            Put(player, ground.Above(feet));
+            Put(player, Outside(feet));
+    }
+
+    private WorldPosition Outside(WorldPosition feet)
+    {
+        var place = ground.Above(feet);
+        while (RoofOver(place) is not null)
+            place = ground.Above(Vertical.Above(place, 1));
+        return place;
+    }
+
+    // At knee height, below the windows.
+    private Piece? RoofOver(WorldPosition feet)
+    {
+        var knees = DoubleVector.From(Vertical.Above(feet, 0.6));
+        var top = knees + knees.NormalizedOr(default) * EnclosureMetres;
+        if (solids.Scenery is not { } scenery || solids.FirstAlong(knees, top, default) is not ({ Kind: SolidKind.Piece } box, _) ||
+            scenery.FindPiece(box.Structure.Value, box.Centre, 0) is not { } roof)
+            return null;
+
+        FloatVector[] sides = [roof.Axes.X, -roof.Axes.X, roof.Axes.Z, -roof.Axes.Z];
+        return sides.All(side => solids.IsBetween(knees, knees + side.ToDouble() * EnclosureMetres, default, wallsOnly: true)) ? roof : null;
     }
 }

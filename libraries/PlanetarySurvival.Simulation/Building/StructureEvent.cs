@@ -20,6 +20,9 @@ public sealed record StructureEvent(
 {
     /// <summary>The name of the structure's type.</summary>
     public string? TypeName { get; init; }
+
+    /// <summary>Whether it happened to a piece, whose id and kind are then <see cref="Structure"/> and <see cref="Type"/>.</summary>
+    public bool IsOfPiece { get; init; }
 }
 
 /// <summary>See <see cref="StructureEvent"/>. The values are stored, so new ones are only added.</summary>

@@ -5,6 +5,8 @@ using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Pieces;
+using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Building;
@@ -12,7 +14,7 @@ namespace PlanetarySurvival.Simulation.Building;
 /// <summary>Digs and fills: of a ball, the part that lies in one region of ours.</summary>
 internal sealed class TerrainTools(
     TickContext context, OwnedRegions regions, TerrainLedger terrain, PlayerRoster players, TerrainUpdates updates, GhostExchange ghosts,
-    KnownStructures structures)
+    KnownStructures structures, SolidStructures solids, GroundedEntities grounded)
 {
     public const double SizesPerMetre = 16;
 
@@ -33,7 +35,7 @@ internal sealed class TerrainTools(
     public ActionRefusal Dig(OwnedRegion region, in TerrainBrush ball, ref MaterialAmounts gained, out long unearned)
     {
         unearned = 0;
-        if (IsBuiltOn(ball))
+        if (IsBuiltOn(ball) || !grounded.TryNote(ball))
             return ActionRefusal.Blocked;
         if (!region.Paging.TryUse(ball.From))
             return ActionRefusal.TooSoon;
@@ -51,7 +53,7 @@ internal sealed class TerrainTools(
     /// <summary>Adds terrain around the players that stand there, unless something is built there.</summary>
     public ActionRefusal Fill(OwnedRegion region, in TerrainBrush ball, Material material, ref MaterialAmounts carried)
     {
-        if (IsBuiltOn(ball))
+        if (IsBuiltOn(ball) || !grounded.TryNote(ball))
             return ActionRefusal.Blocked;
         if (!region.Paging.TryUse(ball.From))
             return ActionRefusal.TooSoon;
@@ -88,8 +90,11 @@ internal sealed class TerrainTools(
     private bool IsBuiltOn(TerrainBrush ball)
     {
         structures.Update();
-        return structures.Near(ball.From, ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre + 2 * Structure.MetresMax)
-            .Exists(known => BuildRules.IsBuiltOn(known.Kind, known.Entity.Body, ball));
+        var (centre, metres) = (DoubleVector.From(ball.From), ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre);
+        return structures.Near(ball.From, metres + 2 * Structure.MetresMax)
+                .Exists(known => BuildRules.IsBuiltOn(known.Kind, known.Entity.Body, ball)) ||
+            (solids.Scenery is { } scenery && scenery.PiecesNear(centre, metres + Piece.ReachMetres)
+                .Exists(piece => scenery.BoxesOf(piece).Exists(box => box.SquareMetresTo(centre) < metres * metres)));
     }
 
     /// <summary>False if there are too many to spare.</summary>
@@ -110,6 +115,7 @@ internal sealed class TerrainTools(
             return ActionRefusal.Full;
 
         updates.Changed(region, _changes);
+        grounded.Follow();
         regions.WakeNear(ball.From, ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre);
         return ActionRefusal.None;
     }

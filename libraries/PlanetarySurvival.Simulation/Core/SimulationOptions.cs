@@ -65,6 +65,12 @@ public sealed class SimulationOptions : IValidatableObject
     [Range(1, EntitiesPerRegionMax)]
     public int StructuresPerOwnerMax { get; init; } = 200;
 
+    /// <summary>
+    /// One player's share of the 4,096 pieces that a 25 m chunk holds. Each base that it has there counts as six more.
+    /// </summary>
+    [Range(16, 4096)]
+    public int PiecesPerOwnerMax { get; init; } = 1024;
+
     /// <summary>Where new players begin, each as "x,y,z" in metres from the planet's centre; the north pole if there are none.</summary>
     public IReadOnlyList<string> SpawnPoints { get; init; } = [];
 

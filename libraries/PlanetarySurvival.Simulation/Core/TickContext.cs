@@ -31,6 +31,12 @@ internal sealed class TickContext(string server, Guid incarnation, Planet planet
 
     public GameContent Content => Game?.Content ?? GameContent.Standard;
 
+    /// <summary>Whether this server's game has pieces or plants, which are seen from further away than terrain edits.</summary>
+    public bool HasScenery => BuiltGame?.Content.HasScenery == true;
+
+    /// <summary>See <see cref="PlantedKinds"/>.</summary>
+    public ulong Planted { get; set; }
+
     /// <summary>The <see cref="Expiry"/> of what a handler puts down now.</summary>
     public uint LootExpiry => Expiry.After(Game?.LootLifetime, RunningTime);
 

@@ -19,10 +19,10 @@ namespace PlanetarySurvival.Simulation.Gameplay;
 /// Does what players do with their hands: digging, filling, taking, dropping, making, trading, building. What the world loses the inventory gains, and both go
 /// into the region's log together, so that no crash comes between them.
 /// </summary>
-internal sealed class ActionStage(
+internal sealed partial class ActionStage(
     TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, TerrainTools edits,
     RemoteActions remoteActions, EntityCopies entities, Trades trades, StructureActions structures, Construction construction,
-    DropPiles piles, GameStage game)
+    DropPiles piles, PieceActions pieces, SceneryEdits scenery, GameStage game)
 {
     /// <summary>An inventory that holds more of a material takes no more: a dig gives at most 10,000 units.</summary>
     private const uint CarriedMax = uint.MaxValue - (1 << 20);
@@ -73,7 +73,7 @@ internal sealed class ActionStage(
         if (player.Game.Destination is not null || !player.Pace.TryAct(player.Inputs.Applied, action.Hand))
             return (ActionRefusal.TooSoon, default);
 
-        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch &&
+        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch or PlayerActionKind.Harvest &&
             context.Content.IsOverloaded(player.Items))
             return (ActionRefusal.Overloaded, default);
 
@@ -87,6 +87,10 @@ internal sealed class ActionStage(
             PlayerActionKind.Build => Build(player, action, place),
             > PlayerActionKind.Build and <= PlayerActionKind.Mend => Use(player, action),
             PlayerActionKind.Game => (Play(player, action), default),
+            >= PlayerActionKind.PlacePiece when solids.Scenery is null => (ActionRefusal.Impossible, default),
+            PlayerActionKind.PlacePiece => PlacePiece(player, action, place),
+            PlayerActionKind.Harvest => Harvest(player, action),
+            > PlayerActionKind.PlacePiece => UsePiece(player, action),
             _ => (Craft(player, action), default),
         };
     }
@@ -240,7 +244,7 @@ internal sealed class ActionStage(
             return (ActionRefusal.Impossible, default);
         if (Permits(player, action, place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
-        if (GroundQueries.Depth(terrain.Field, region.Origin, place.RelativeTo(region.Origin)) > 0)
+        if (GroundQueries.Depth(terrain.Field, region.Origin, place.RelativeTo(region.Origin)) > 0 || solids.IsInScenery(place))
             return (ActionRefusal.Blocked, default);
 
         var units = Math.Min(player.Items[item], action.Size * item.UnitsPerSize);
@@ -261,7 +265,8 @@ internal sealed class ActionStage(
         var (origin, pose) = (player.Region.Origin, player.Pose.ToPose());
 
         // An action on a place must not exempt a wall by naming it as its target.
-        var isOnPlace = action.Kind is PlayerActionKind.Dig or PlayerActionKind.Fill or PlayerActionKind.Drop or PlayerActionKind.Build;
+        var isOnPlace = action.Kind is PlayerActionKind.Dig or PlayerActionKind.Fill or PlayerActionKind.Drop or PlayerActionKind.Build
+            or PlayerActionKind.PlacePiece;
         var used = isOnPlace ? default : new BodyId(action.Target);
         return ToolRules.Check(pose, action.Hand, place.RelativeTo(origin), player.Body, player.Yaw, terrain.Field, origin) switch
         {
@@ -295,6 +300,8 @@ internal sealed class ActionStage(
         var contents = player.Region.Entities.TryGet(body, out var entity) ? entity.Structure?.State.Items ?? default : default;
         if (action.Kind is PlayerActionKind.Strike or PlayerActionKind.Mend)
             spent = entity.Blows;
+        else if (action.Kind >= PlayerActionKind.PlacePiece)
+            spent = solids.Scenery?.FindPiece(body.Value, HandOf(player, action), ReachLimits.ToolMetresMax)?.Damage ?? 0;
         Tell(context, player, new ActionAnswer(player.Inputs.Applied, refusal, body.Value, spent, gained.Inventory, contents.Inventory)
         {
             GainedBag = gained.Bag,

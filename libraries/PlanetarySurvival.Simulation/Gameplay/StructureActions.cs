@@ -17,7 +17,7 @@ internal sealed class StructureActions(
     private const long TicksOfLook = Base.TicksPerSecond;
 
     /// <summary>Who mends is faster than who strikes.</summary>
-    private const uint BlowsPerMend = 5;
+    public const uint BlowsPerMend = 5;
 
     /// <summary>Uses a body of the player's region that the player reaches, or says why not: then nothing has changed.</summary>
     public ActionRefusal Apply(Player player, in PlayerAction action, in EntityRecord entity)
@@ -48,6 +48,17 @@ internal sealed class StructureActions(
     /// <summary>Records something that a player did to a structure, for operators.</summary>
     public void Record(StructureEventKind kind, Player player, in EntityRecord structure, in Stock items) =>
         contents.Record(kind, player.Id, player.Epoch, player.Inputs.Applied, structure, items);
+
+    /// <summary>Puts down what a player has destroyed. What exceeds its share of item drops goes into its inventory.</summary>
+    public static void Scatter(TickContext context, Player player, IEnumerable<EntityRecord> remains)
+    {
+        var bodies = player.Region.Entities;
+        foreach (var drop in remains.Select(drop => drop.ExpiringAt(context.LitterExpiry) with { DroppedBy = player.Id }))
+        {
+            if (!bodies.IsWithinShare(drop, context.Options) || bodies.Add(drop) != BodyRefusal.None)
+                player.Add(drop.Item, drop.Units);
+        }
+    }
 
     private static EntityRecord Logged(RunningBase its, in PlayerAction action) =>
         its.Region.Entities.TryGet(new BodyId(action.Target), out var entity) ? entity : throw new InvalidOperationException($"No structure {action.Target}.");
@@ -124,9 +135,7 @@ internal sealed class StructureActions(
         return ActionRefusal.None;
     }
 
-    /// <summary>
-    /// A structure falls apart into its materials and contents. What exceeds the player's share of item drops goes into the inventory.
-    /// </summary>
+    /// <summary>A structure falls apart into its materials and contents.</summary>
     private ActionRefusal Destroy(Player player, BodyId id, RunningBase its)
     {
         // The bag of a player who destroys one storage after another would otherwise grow without bound.
@@ -138,14 +147,7 @@ internal sealed class StructureActions(
         var (entity, items) = contents.TakeStock(its, id);
         Record(StructureEventKind.Destroyed, player, entity, entity.Structure!.State.Items);
         contents.Remove(its, entity.Body);
-        var bodies = player.Region.Entities;
-        foreach (var remains in Ruins.Of(entity.Body, items, player.Region.NextBody, context, solids))
-        {
-            var piece = remains.ExpiringAt(context.LitterExpiry) with { DroppedBy = player.Id };
-            if (!bodies.IsWithinShare(piece, context.Options) || bodies.Add(piece) != BodyRefusal.None)
-                player.Add(piece.Item, piece.Units);
-        }
-
+        Scatter(context, player, Ruins.Of(entity.Body, items, player.Region.NextBody, context, solids));
         return ActionRefusal.None;
     }
 

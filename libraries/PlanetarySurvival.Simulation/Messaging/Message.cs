@@ -39,12 +39,18 @@ internal readonly record struct Message(
 
     public bool IsForStructure => Purpose is MessagePurpose.Damage or MessagePurpose.Mend or MessagePurpose.Remove or MessagePurpose.Build;
 
+    public bool IsForPieces => Purpose is >= MessagePurpose.DamagePieces and <= MessagePurpose.PlaceBlueprint;
+
     /// <summary>Whether another region may take it over. Otherwise it stays where it was sent until it ends.</summary>
     public bool Travels => Purpose is not (MessagePurpose.Near or MessagePurpose.Move);
 
     /// <summary>Where the game's bytes begin in <see cref="Payload"/>.</summary>
     public int GameOffset => Math.Min(
-        Payload.Length, IsForTerrain ? PlaceOrder.Bytes : IsForStructure ? StructureOrder.Bytes : Purpose == MessagePurpose.Reply ? 1 : 0);
+        Payload.Length,
+        IsForTerrain ? PlaceOrder.Bytes
+        : IsForStructure ? StructureOrder.Bytes
+        : IsForPieces ? PieceOrder.Bytes
+        : Purpose == MessagePurpose.Reply ? 1 : 0);
 
     /// <summary>Where the message ends if it is undelivered.</summary>
     public WorldPosition Home => Purpose == MessagePurpose.Returned ? To.Place : From.Place;
@@ -130,4 +136,10 @@ internal enum MessagePurpose : byte
 
     /// <summary>The message of the game that an order has named. The order's outcome is its first byte.</summary>
     Reply = 14,
+
+    /// <summary>The kinds of a <see cref="PieceOrder"/>.</summary>
+    DamagePieces = 16,
+    MendPieces = 17,
+    RemovePieces = 18,
+    PlaceBlueprint = 19,
 }

@@ -3,6 +3,7 @@ using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Simulation.Visibility;
@@ -14,7 +15,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 internal sealed class GameStage(
     TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, PlayerRoster players,
     Surroundings surroundings, Messages messages, Access access, StructureContents contents, KnownStructures structures,
-    Subscriptions subscriptions, ChatFilters filters, IReadOnlySet<string> handlersOff)
+    Subscriptions subscriptions, ChatFilters filters, TerrainCopies terrainCopies, IReadOnlySet<string> handlersOff)
 {
     /// <summary>The entities of a region that each tick checks for replaced components.</summary>
     private const int SweptRows = 32;
@@ -32,12 +33,33 @@ internal sealed class GameStage(
     public void Activate(GameDefinition game, HandlerTimes? times, RecordedComponents recorded)
     {
         context.Activate(game);
-        messages.Transaction ??= new Transaction(context, regions, terrain, solids, players, game, surroundings, access, contents, structures, handlersOff)
+        messages.Transaction ??= new Transaction(
+            context, regions, terrain, solids, players, game, surroundings, access, contents, structures, terrainCopies, handlersOff)
         {
             Times = times,
             RecordedComponents = recorded,
         };
         messages.Transaction.HasLiteralNames = recorded.HasLiteralNames;
+        Plant(context.Planted);
+    }
+
+    /// <summary>The world has these plants from now on; see <see cref="PlantedKinds"/>.</summary>
+    public void Plant(ulong kinds)
+    {
+        context.Planted = kinds;
+        if (context.Content.HasScenery && solids.Scenery?.Planted != kinds)
+            solids.Scenery = new Scenery(terrain.Field, context.Content, kinds);
+    }
+
+    /// <summary>The named entity for which a player builds, which may be none; null while that is not known.</summary>
+    public BodyId? ClanOf(Player player)
+    {
+        if (!Handles(PlayerEvent.BuildsFor))
+            return default(BodyId);
+
+        return Run(player, new Trigger { Event = PlayerEvent.BuildsFor }) == ActionRefusal.None
+            ? new BodyId(Transaction!.Clan.IsPlayer ? 0 : Transaction.Clan.Value)
+            : null;
     }
 
     public void Step()

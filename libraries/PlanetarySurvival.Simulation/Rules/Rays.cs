@@ -27,10 +27,13 @@ internal static class Rays
         }
 
         var except = new BodyId(self.Id.IsPlayer ? 0 : self.Id.Value);
-        if (solids.FirstAlong(from, from + way * metres, except) is var (id, share))
+        var solid = solids.FirstAlong(from, from + way * metres, except);
+        if (solid is var (box, share))
         {
             metres *= share;
-            hit = surroundings.TryFind(id, out var structure) ? structure.Entity : new Entity { Id = id };
+            hit = box.Kind != SolidKind.Structure ? default(Entity)
+                : surroundings.TryFind(box.Structure, out var structure) ? structure.Entity
+                : new Entity { Id = box.Structure };
         }
 
         foreach (var player in surroundings.Players)
@@ -47,11 +50,18 @@ internal static class Rays
                 hit = entity;
         }
 
-        return hit is { } first
-            ? new GameRayHit(
-                WorldPosition.From(ray.From, (way * metres).ToSingle()), metres,
-                first.Id.IsNone ? default : first with { Metres = first.Place.DistanceMetres(self.Place) })
-            : null;
+        if (hit is not { } first)
+            return null;
+
+        var place = WorldPosition.From(ray.From, (way * metres).ToSingle());
+        if (!first.Id.IsNone)
+            return new GameRayHit(place, metres, first with { Metres = first.Place.DistanceMetres(self.Place) });
+
+        return new GameRayHit(place, metres, default)
+        {
+            Piece = solid?.Box is { Kind: SolidKind.Piece } part ? solids.Scenery!.FindPiece(part.Structure.Value, part.Centre, 0) : null,
+            Plant = solid?.Box is { Kind: SolidKind.Plant } trunk ? solids.Scenery!.FindPlant(trunk.Structure.Value) : null,
+        };
     }
 
     // A capsule is five overlapping spheres.

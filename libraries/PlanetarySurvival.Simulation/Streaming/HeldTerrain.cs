@@ -14,6 +14,9 @@ internal sealed class HeldTerrain
     /// <summary>The client has all that was near this chunk at this revision of the terrain.</summary>
     public (ChunkId Centre, uint Revision) Checked { get; set; }
 
+    /// <summary>The plants that it was told of; null if it has not been since it began to follow this server.</summary>
+    public ulong? Planted { get; set; }
+
     /// <summary>The bytes of terrain that may be sent. It grows with time, and may fall below 0 by one message.</summary>
     public int Credit { get; set; }
 
@@ -28,6 +31,7 @@ internal sealed class HeldTerrain
     {
         IsKnown = true;
         Checked = default;
+        Planted = null;
         foreach (var (chunk, stamp) in Chunks)
         {
             if (!listed.Contains(new GroundStamp(chunk, stamp)))

@@ -165,7 +165,7 @@ internal sealed class TerrainCopies(TickContext context, OwnedRegions regions, T
             var near = Array.FindAll(_owned, region => region.Overlaps(root) || region.Touches(root));
             foreach (var chunk in terrain.Of(root))
             {
-                if (!Array.Exists(near, region => region.DistanceMetres(TerrainFeeds.Middle(chunk)) < TerrainFeeds.NearMetres))
+                if (!Array.Exists(near, region => region.DistanceMetres(TerrainFeeds.Middle(chunk)) < TerrainFeeds.ZoneMetres(context)))
                     terrain.Forget(chunk);
             }
         }

@@ -9,8 +9,6 @@ namespace PlanetarySurvival.Simulation.Streaming;
 /// </summary>
 internal sealed class TerrainFeeds(TickContext context, OwnedRegions regions, TerrainLedger terrain) : IFrameReceiver
 {
-    public const int NearMetres = RegionId.BorderZoneMetres + ChunkId.EdgeMetres;
-
     private const int HalfChunkUnits = ChunkId.EdgeMetres * WorldPosition.UnitsPerMetre / 2;
 
     /// <summary>More than the diagonal of a group.</summary>
@@ -26,6 +24,12 @@ internal sealed class TerrainFeeds(TickContext context, OwnedRegions regions, Te
 
     /// <summary>The corners of groups in which a neighbour asked for paged-out chunks. It asks again until it has them.</summary>
     public HashSet<ChunkId> Requested { get; } = [];
+
+    private int NearMetres => ZoneMetres(context);
+
+    /// <summary>A server has the neighbours' chunks whose middles are this near to its regions.</summary>
+    public static int ZoneMetres(TickContext context) =>
+        (context.HasScenery ? ProtocolLimits.SceneryMetres : RegionId.BorderZoneMetres) + ChunkId.EdgeMetres;
 
     public static WorldPosition Middle(ChunkId chunk) => chunk.Origin.Offset(HalfChunkUnits, HalfChunkUnits, HalfChunkUnits);
 
@@ -112,7 +116,7 @@ internal sealed class TerrainFeeds(TickContext context, OwnedRegions regions, Te
         }
     }
 
-    private static List<ChunkGroup> PagedOutNear(Feed feed)
+    private List<ChunkGroup> PagedOutNear(Feed feed)
     {
         var near = new ChunkSet();
         foreach (var group in feed.Region.Paging.PagedOut.Groups.Where(group => feed.Border.IsWithin(NearMetres + GroupMetres, group.Corner.Origin)))

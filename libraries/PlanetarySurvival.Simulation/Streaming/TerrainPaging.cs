@@ -20,6 +20,7 @@ internal sealed class TerrainPaging(
     /// <summary>One chunk further than clients are sent edits, and four further than the distance at which a player has to wait.</summary>
     private const int PlayerRadiusChunks = 5;
 
+    private const int SceneryRadiusChunks = ProtocolLimits.SceneryMetres / ChunkId.EdgeMetres + 2;
     private const int BodyRadiusChunks = 2;
 
     /// <summary>A chunk stays this long after it was last needed.</summary>
@@ -173,6 +174,8 @@ internal sealed class TerrainPaging(
         foreach (var ghost in ghosts.Ghosts)
             _centres.Add(ChunkId.At(ghost.Place));
         NeedAroundCentres(PlayerRadiusChunks);
+        if (context.HasScenery)
+            NeedAroundCentres(SceneryRadiusChunks);
 
         _centres.Clear();
         foreach (var region in regions)

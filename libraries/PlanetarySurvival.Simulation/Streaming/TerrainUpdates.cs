@@ -40,6 +40,7 @@ internal sealed class TerrainUpdates(
            select (x, y, z),
     ];
 
+    private readonly List<(long Distance, ChunkId Chunk)> _far = [];
     private readonly byte[] _part = new byte[ProtocolLimits.GroundBytesMax];
 
     /// <summary>The bytes a second that edits leave of a client's budget. Urgent ones may exceed their share.</summary>
@@ -66,10 +67,11 @@ internal sealed class TerrainUpdates(
             var chunk = changes.Chunk(i);
             var bytes = changes.Bytes(i);
             var before = terrain.StampOf(chunk);
+            var plainBefore = terrain.PlainStampOf(chunk);
             var stamp = region.Log.NextStamp(region.Epoch);
             region.Unsaved.Chunks[chunk] = region.Log.Chunk(chunk, stamp, isChange: true, isSaved: false, bytes);
             terrain.Changed(chunk, stamp);
-            TellClients(chunk, before, bytes);
+            TellClients(chunk, before, plainBefore, bytes);
             feeds.Changed(region, chunk, before, bytes);
         }
     }
@@ -83,6 +85,7 @@ internal sealed class TerrainUpdates(
                 if (!region.IsAuthoritative || player.Client is not { Terrain.IsKnown: true } client)
                     continue;
 
+                TellPlants(client);
                 var path = client.Path;
                 client.Terrain.EditBytes = client.Terrain.EditBytes < 1 ? 0 : client.Terrain.EditBytes * (1 - 1f / ProtocolLimits.TickRate);
                 client.Terrain.Credit = Math.Min(client.Terrain.Credit + path.BytesPerSecondMax / (2 * ProtocolLimits.TickRate), path.BytesPerSecondMax / 4);
@@ -92,15 +95,35 @@ internal sealed class TerrainUpdates(
         }
     }
 
-    private void TellClients(ChunkId chunk, ulong before, ReadOnlySpan<byte> change)
+    private void TellClients(ChunkId chunk, ulong before, ulong plainBefore, ReadOnlySpan<byte> change)
     {
+        // A change is either to voxels or to scenery. Of the latter, a client that cannot show it only learns the new stamp.
+        var plain = ChunkDelta.HasVoxels(change) ? change : ChunkDelta.None;
         foreach (var player in players.All)
         {
+            if (player.Client is not { Terrain.IsKnown: true } client || !IsNear(player, chunk))
+                continue;
+
             // Who has another state, or no room now, gets all of the chunk at a next look.
-            if (player.Client is { Terrain.IsKnown: true } client && IsNear(player, chunk) && HasRoom(client) && MayUpdate(player, chunk) &&
-                client.Terrain.Chunks.GetValueOrDefault(chunk) == before && (before != 0 || client.Terrain.Chunks.Count < ProtocolLimits.GroundChunksMax))
-                client.Terrain.EditBytes += Send(client, new GroundDelta(chunk, terrain.StampOf(chunk), isChange: true, change));
+            var (held, stamp) = (client.Terrain.Chunks.GetValueOrDefault(chunk), StampFor(client, chunk));
+            if (HasRoom(client) && MayUpdate(player, chunk) && held == (client.SeesScenery ? before : plainBefore) && held != stamp &&
+                (held != 0 || client.Terrain.Chunks.Count < ProtocolLimits.GroundChunksMax))
+                client.Terrain.EditBytes += Send(client, new GroundDelta(chunk, stamp, isChange: true, client.SeesScenery ? change : plain));
         }
+    }
+
+    private ulong StampFor(Client client, ChunkId chunk) => client.SeesScenery ? terrain.StampOf(chunk) : terrain.PlainStampOf(chunk);
+
+    private void TellPlants(Client client)
+    {
+        if (!context.HasScenery || !client.SeesScenery || client.Terrain.Planted == context.Planted)
+            return;
+
+        // What it was sent before it named the game lacks the scenery.
+        client.Terrain.Checked = default;
+        client.Terrain.Planted = context.Planted;
+        var length = new PlantedKinds(context.Planted).Write(context.Output.Reserve(PlantedKinds.Size));
+        context.Output.CommitClient(client.Connection, length, Delivery.Reliable);
     }
 
     private void Look(Player player, Client client)
@@ -112,37 +135,86 @@ internal sealed class TerrainUpdates(
         var isAll = true;
         foreach (var (x, y, z) in Around)
         {
-            var chunk = centre.Neighbour(x, y, z);
-            if (client.Terrain.Chunks.GetValueOrDefault(chunk) == terrain.StampOf(chunk))
-                continue;
-            if (!copies.IsKnown(chunk) || (client.Terrain.Chunks.ContainsKey(chunk) && !MayUpdate(player, chunk)))
-            {
-                isAll = false;
-                continue;
-            }
-
-            if (!HasRoom(client))
+            if (!TryUpdate(player, client, centre.Neighbour(x, y, z), ref isAll))
                 return;
+        }
 
-            if (client.Terrain.Chunks.Count >= ProtocolLimits.GroundChunksMax && !client.Terrain.Chunks.ContainsKey(chunk) &&
-                !TryForgetFarther(player, client, chunk))
+        foreach (var (_, chunk) in FarScenery(centre, client))
+        {
+            if (!TryUpdate(player, client, chunk, ref isAll))
                 return;
-            SendAll(client, chunk);
         }
 
         if (isAll)
             client.Terrain.Checked = (centre, terrain.Revision);
     }
 
+    /// <summary>The chunks beyond <see cref="Around"/> whose scenery the client lacks, or has although it is gone; nearest first.</summary>
+    private List<(long Distance, ChunkId Chunk)> FarScenery(ChunkId centre, Client client)
+    {
+        const int reach = ProtocolLimits.SceneryMetres / ChunkId.EdgeMetres + 1;
+        _far.Clear();
+        if (!context.HasScenery || !client.SeesScenery)
+            return _far;
+
+        var first = ChunkGroup.Of(centre.Neighbour(-reach, -reach, -reach)).Corner;
+        for (var x = first.X; x <= centre.X + reach && terrain.WithScenery.Count > 0; x += ChunkGroup.Edge)
+        {
+            for (var y = first.Y; y <= centre.Y + reach; y += ChunkGroup.Edge)
+            {
+                for (var z = first.Z; z <= centre.Z + reach; z += ChunkGroup.Edge)
+                {
+                    foreach (var chunk in terrain.WithScenery.Within(ChunkGroup.Around(new ChunkId(x, y, z))))
+                        Consider(chunk);
+                }
+            }
+        }
+
+        foreach (var chunk in client.Terrain.Chunks.Keys)
+        {
+            if (!terrain.WithScenery.Contains(chunk))
+                Consider(chunk);
+        }
+
+        _far.Sort();
+        return _far;
+
+        void Consider(ChunkId chunk)
+        {
+            if (IsInSight(centre, chunk) && client.Terrain.Chunks.GetValueOrDefault(chunk) != terrain.StampOf(chunk))
+                _far.Add((Distance(centre, chunk), chunk));
+        }
+    }
+
+    /// <summary>Sends a chunk that the client lacks. False if it can take no more for now.</summary>
+    private bool TryUpdate(Player player, Client client, ChunkId chunk, ref bool isAll)
+    {
+        if (client.Terrain.Chunks.GetValueOrDefault(chunk) == StampFor(client, chunk))
+            return true;
+
+        if (!copies.IsKnown(chunk) || (client.Terrain.Chunks.ContainsKey(chunk) && !MayUpdate(player, chunk)))
+        {
+            isAll = false;
+            return true;
+        }
+
+        if (!HasRoom(client) || (client.Terrain.Chunks.Count >= ProtocolLimits.GroundChunksMax &&
+            !client.Terrain.Chunks.ContainsKey(chunk) && !TryForgetFarther(player, client, chunk)))
+            return false;
+
+        SendAll(client, chunk);
+        return true;
+    }
+
     private void SendAll(Client client, ChunkId chunk)
     {
         // Terrain that is new to a client comes only once, and as fast as its link allows.
         var isUpdate = client.Terrain.Chunks.ContainsKey(chunk);
-        var stamp = terrain.StampOf(chunk);
+        var stamp = StampFor(client, chunk);
         for (var next = 0; next < ChunkDelta.BlocksMax;)
         {
             var isChange = next > 0;
-            var length = terrain.Field.EncodeDelta(chunk, _part, ref next);
+            var length = terrain.Field.EncodeDelta(chunk, _part, ref next, client.SeesScenery);
 
             // The client may follow another server before it has all parts.
             var stampSoFar = next < ChunkDelta.BlocksMax ? GroundStamp.InDoubt : stamp;
@@ -187,7 +259,17 @@ internal sealed class TerrainUpdates(
     /// <summary>Terrain gets half of the link's bandwidth, in bursts of at most a quarter of a second.</summary>
     private static bool HasRoom(Client client) => client.Terrain.Credit > 0 && client.Path.BulkBytesWaiting < client.Path.BytesPerSecondMax / 4;
 
-    private static bool IsNear(Player player, ChunkId chunk) => Distance(ChunkId.At(player.Place), chunk) <= NearChunks * NearChunks;
+    private bool IsNear(Player player, ChunkId chunk) => ChunkId.At(player.Place) is var centre &&
+        (Distance(centre, chunk) <= NearChunks * NearChunks || (context.HasScenery && player.Client!.SeesScenery &&
+            IsInSight(centre, chunk) && (terrain.WithScenery.Contains(chunk) || player.Client.Terrain.Chunks.ContainsKey(chunk))));
+
+    // From the middle of the player's chunk to the nearest point of the other.
+    private static bool IsInSight(ChunkId centre, ChunkId chunk)
+    {
+        return new Vector3(Gap(centre.X - chunk.X), Gap(centre.Y - chunk.Y), Gap(centre.Z - chunk.Z)).Length() <= ProtocolLimits.SceneryMetres;
+
+        static float Gap(int chunks) => Math.Max(Math.Abs(chunks) - 0.5f, 0) * ChunkId.EdgeMetres;
+    }
 
     private static long Distance(ChunkId a, ChunkId b)
     {

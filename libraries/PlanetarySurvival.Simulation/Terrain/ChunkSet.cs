@@ -63,6 +63,14 @@ internal sealed class ChunkSet
             _masks.Remove(group.Corner);
     }
 
+    public void Set(ChunkId chunk, bool isMember)
+    {
+        if (isMember)
+            Add(chunk);
+        else
+            Remove(chunk);
+    }
+
     public void Clear()
     {
         _masks.Clear();

@@ -12,6 +12,7 @@ internal sealed class TerrainLedger(VoxelField field)
 {
     private readonly Dictionary<ChunkId, ulong> _stamps = [];
     private readonly Dictionary<RegionId, HashSet<ChunkId>> _byRoot = [];
+    private readonly ChunkSet _onlyScenery = new();
     private byte[] _buffer = [];
 
     /// <summary>The voxels. Only the tick touches them.</summary>
@@ -23,8 +24,15 @@ internal sealed class TerrainLedger(VoxelField field)
     /// <summary>Chunks that have edits, in no order.</summary>
     public Dictionary<ChunkId, ulong>.KeyCollection Chunks => _stamps.Keys;
 
+    /// <summary>Those of them that have pieces or harvested plants.</summary>
+    public ChunkSet WithScenery { get; } = new();
+
     /// <summary>The stamp of a chunk; 0 if it is as the planet has it.</summary>
     public ulong StampOf(ChunkId chunk) => _stamps.GetValueOrDefault(chunk);
+
+    /// <summary>The stamp of a chunk without its scenery, which no whole state has.</summary>
+    public ulong PlainStampOf(ChunkId chunk) =>
+        _onlyScenery.Contains(chunk) ? 0 : WithScenery.Contains(chunk) ? ~StampOf(chunk) : StampOf(chunk);
 
     /// <summary>The edited chunks of a region.</summary>
     public List<ChunkId> Of(RegionId region) => _byRoot.TryGetValue(region.Around(0), out var chunks)
@@ -38,6 +46,8 @@ internal sealed class TerrainLedger(VoxelField field)
     public void Changed(ChunkId chunk, ulong stamp)
     {
         Revision++;
+        WithScenery.Set(chunk, Field.SceneryOf(chunk) is not null);
+        _onlyScenery.Set(chunk, Field.DeltaOf(chunk) is { Voxels: 0 });
         var root = chunk.Region();
         if (Field.DeltaOf(chunk) is not null)
         {

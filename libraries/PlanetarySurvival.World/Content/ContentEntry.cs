@@ -100,6 +100,16 @@ internal sealed class ContentEntry
         return entries;
     }
 
+    /// <summary>The entries of a list that have no names.</summary>
+    public IEnumerable<ContentEntry> Parts(string field, string kind) =>
+        [.. List(field).Select((element, i) => new ContentEntry($"{_label}, {kind} {i + 1},", element, _file, _start))];
+
+    public double Real(string field, double min, double max) => Real(field, Take(field), min, max);
+
+    public double[] Triple(string field, double min, double max) => List(field) is { Length: 3 } numbers
+        ? [.. numbers.Select(number => Real(field, number, min, max))]
+        : throw Wrong($"must have three numbers in '{field}'", field);
+
     /// <summary>Everything was taken.</summary>
     public void End()
     {
@@ -114,6 +124,11 @@ internal sealed class ContentEntry
         value.ValueKind == JsonValueKind.String && value.GetString() is { Length: > 0 } text
             ? text
             : throw Wrong($"must have a non-empty string in '{field}'");
+
+    private double Real(string field, JsonElement value, double min, double max) =>
+        value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var number) && number >= min && number <= max
+            ? number
+            : throw Wrong(FormattableString.Invariant($"has {value.GetRawText()} in '{field}': expected a number from {min} to {max}"), field);
 
     private uint Number(string field, JsonElement value, uint min, uint max) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetUInt32(out var number) && number >= min && number <= max

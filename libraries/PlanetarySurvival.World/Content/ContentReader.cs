@@ -8,7 +8,7 @@ namespace PlanetarySurvival.World.Content;
 /// <summary>Parses and validates content.</summary>
 /// <param name="basis">The content that the text extends; null if the text is complete.</param>
 /// <param name="file">The text.</param>
-internal sealed class ContentReader(GameContent? basis, string file)
+internal sealed partial class ContentReader(GameContent? basis, string file)
 {
     private const uint UnitsMax = 1000;
 
@@ -92,9 +92,15 @@ internal sealed class ContentReader(GameContent? basis, string file)
         Read(all, "technologies", "Technology", _technologies, ReadTechnology, technology => technology.Number);
         Read(all, "recipes", "Recipe", _recipes, ReadRecipe, recipe => recipe.Number);
         Read(all, "structures", "Structure", _structures, ReadStructure, kind => kind.Item.Number);
+        if (all.Has("pieces"))
+            Read(all, "pieces", "Piece", _pieces, ReadPiece, kind => kind.Number);
+        if (all.Has("plants"))
+            Read(all, "plants", "Plant", _plants, ReadPlant, kind => kind.Number);
         all.End();
         return new GameContent(grams, stacks, [.. _items.Values], [.. _technologies.Values], [.. _recipes.Values], [.. _structures.Values])
         {
+            Pieces = [.. _pieces.Values],
+            Plants = [.. _plants.Values.OrderBy(kind => kind.Number)],
             NameFlaws = _flaws,
             Sources = [.. basis?.Sources ?? [], file],
         };

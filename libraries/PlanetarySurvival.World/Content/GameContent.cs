@@ -3,11 +3,15 @@ using PlanetarySurvival.World.Edits;
 
 namespace PlanetarySurvival.World.Content;
 
-/// <summary>The definitions of all items, recipes, technologies and structures, identical on every server and client. Immutable and thread-safe.</summary>
+/// <summary>
+/// The definitions of all items, recipes, technologies, structures, pieces and plants, identical on every server and client.
+/// Immutable and thread-safe.
+/// </summary>
 public sealed class GameContent
 {
     private readonly ItemKind?[] _items = new ItemKind?[Inventory.ItemCount];
     private readonly Technology?[] _technologies = new Technology?[Progress.TechnologiesMax];
+    private readonly PieceKind?[] _pieces = new PieceKind?[byte.MaxValue + 1];
     private readonly Dictionary<ItemId, ItemKind> _bagItems;
     private readonly Dictionary<string, ItemKind> _itemsByName;
     private readonly Dictionary<string, Technology> _technologiesByName;
@@ -51,6 +55,26 @@ public sealed class GameContent
     /// <summary>All structure types.</summary>
     public IReadOnlyList<StructureKind> Structures { get; }
 
+    /// <summary>All kinds of pieces. The standard content has none.</summary>
+    public IReadOnlyList<PieceKind> Pieces
+    {
+        get;
+        internal init
+        {
+            field = value;
+            foreach (var kind in value)
+                _pieces[kind.Number] = kind;
+        }
+    } = [];
+
+    /// <summary>All kinds of plants, by number. The standard content has none.</summary>
+    public IReadOnlyList<PlantKind> Plants { get; internal init; } = [];
+
+    internal bool HasScenery => Pieces.Count + Plants.Count > 0;
+
+    /// <summary>Bit i is set for the plant with the number i.</summary>
+    internal ulong AllPlants => Plants.Aggregate(0UL, (all, kind) => all | 1UL << kind.Number);
+
     internal IReadOnlyList<NameFlaw> NameFlaws { get; init; } = [];
 
     /// <summary>The texts that it was read from: a complete one, then each extension.</summary>
@@ -63,6 +87,10 @@ public sealed class GameContent
         .. Structures.Select(structure => ("structure", (int)structure.Item.Number, structure.Name)),
         .. Recipes.Select(recipe => ("recipe", recipe.Number, recipe.Name)),
         .. Technologies.Select(technology => ("technology", technology.Number, technology.Name)),
+        .. Pieces.Select(kind => ("piece", (int)kind.Number, kind.Name)),
+        .. Pieces.Select(kind => ("piece slot", (int)kind.Number, $"{kind.Name}: {kind.Slot}")),
+        .. Plants.Select(kind => ("plant", (int)kind.Number, kind.Name)),
+        .. Plants.Select(kind => ("plant habitat", (int)kind.Number, $"{kind.Name}: {kind.Habitat}")),
     ];
 
     /// <summary>
@@ -143,6 +171,14 @@ public sealed class GameContent
 
     /// <summary>Returns the structure type with a number, or null.</summary>
     public StructureKind? FindStructure(ulong number) => _structures.GetValueOrDefault(number);
+
+    /// <summary>Returns the kind of piece with a number, or null.</summary>
+    public PieceKind? FindPiece(byte number) => _pieces[number];
+
+    /// <summary>Returns the kind of piece with exactly this name.</summary>
+    /// <exception cref="KeyNotFoundException">There is none.</exception>
+    public PieceKind PieceNamed(string name) =>
+        Pieces.FirstOrDefault(kind => kind.Name == name) ?? throw new KeyNotFoundException($"The content has no piece '{name}'.");
 
     /// <summary>Adds the raw materials that items consist of to a sum.</summary>
     public void AddMaterials(ref MaterialAmounts sum, Item item, long units)

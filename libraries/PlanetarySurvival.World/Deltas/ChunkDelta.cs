@@ -1,12 +1,15 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Pieces;
 
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
 /// The terrain edits of one chunk: the voxels that differ from the generated terrain (the base), each with its density, its material and the chunk version at
-/// which it changed. The base is not stored, because the planet can regenerate it. Not thread-safe.
+/// which it changed. The base is not stored, because the planet can regenerate it. It also holds the chunk's pieces and harvested
+/// plants, its scenery. Not thread-safe.
 /// </summary>
 /// <remarks>
 /// <para><em>Version.</em> Each edit that changes the chunk increments its version and tags the changed voxels with it. The version saturates at
@@ -15,12 +18,15 @@ namespace PlanetarySurvival.World.Edits;
 /// a voxel in both, the higher version wins, then the lower density (a hole is safer than rock around a body), then the higher material. The merged
 /// version is the higher one. Each rule is a maximum in a total order, so merging is commutative, associative and idempotent: copies that have merged
 /// the same deltas are equal, in any order. There are no tombstones: a voxel restored to the base leaves the delta, so merging an older copy brings
-/// its edit back. If one delta is known to be newer, replace instead of merging.</para>
+/// its edit back. If one delta is known to be newer, replace instead of merging. The scenery is that of the higher version.</para>
 /// <para><em>Encoding.</em> Little-endian. Blocks of 4³ voxels follow in ascending order of their number, x + 8 y + 64 z.<code>
 /// offset  size  field
-///      0     1  Format    1
+///      0     1  Format    1, or 2 with scenery
 ///      1     4  Version
 ///      5     2  Blocks    0 to 512
+/// in format 2:
+///      7     2  Length
+///      9     n  Scenery   see ChunkScenery
 /// for each block:
 ///      0     2  bits 0 to 8: block number; 9: all 64 voxels changed; 10: uniform density; 11: uniform material; 12: uniform age; 13: 4-byte ages
 ///      2     8  mask of the changed voxels, bit x + 4 y + 16 z; absent if bit 9 is set
@@ -31,13 +37,13 @@ namespace PlanetarySurvival.World.Edits;
 /// </remarks>
 public sealed class ChunkDelta
 {
-    /// <summary>The format version in the first byte. The decoder rejects any other value.</summary>
+    /// <summary>The first byte of a delta without pieces and harvested plants.</summary>
     public const byte Format = 1;
 
     /// <summary>
     /// The maximum output size of <see cref="Encode(Span{byte})"/>, reached when all but one voxel of every block are changed and their values differ.
     /// </summary>
-    public const int DeltaBytesMax = HeaderBytes + BlocksMax * (2 + 8 + 63 + 32 + 63 * 4);
+    public const int DeltaBytesMax = HeaderBytes + sizeof(ushort) + ChunkScenery.BytesMax + BlocksMax * (2 + 8 + 63 + 32 + 63 * 4);
 
     /// <summary>The number of 4³-voxel blocks in a chunk.</summary>
     public const int BlocksMax = 512;
@@ -48,6 +54,7 @@ public sealed class ChunkDelta
     /// <summary>In a change: the voxel is as the planet has it again.</summary>
     internal const sbyte AsThePlanet = -128;
 
+    private const byte SceneryFormat = 2;
     private const int HeaderBytes = 7;
     private const int NumberMask = BlocksMax - 1;
     private const int AllChanged = 1 << 9;
@@ -78,7 +85,10 @@ public sealed class ChunkDelta
     public int Voxels { get; private set; }
 
     /// <summary>Whether the chunk has no edits, so that nothing needs to be stored.</summary>
-    public bool IsNone => Voxels == 0;
+    public bool IsNone => Voxels == 0 && Scenery is null;
+
+    /// <summary>Null if the chunk has no pieces and no harvested plants.</summary>
+    internal ChunkScenery? Scenery { get; set; }
 
     /// <summary>Blocks that have a changed voxel.</summary>
     internal int Blocks { get; private set; }
@@ -138,17 +148,28 @@ public sealed class ChunkDelta
     /// <summary>
     /// Encodes as many blocks as fit, starting at <paramref name="next"/>. Each part is a valid delta; apply the parts after the first as changes on top of it.
     /// </summary>
-    /// <param name="destination">A buffer with room for at least one block: 364 bytes including the header.</param>
+    /// <param name="destination">A buffer with room for at least one block: 364 bytes including the header. The first part also
+    /// has the scenery, which takes up to 48 kB.</param>
     /// <param name="next">The next block to write: pass 0 at first. It is <see cref="BlocksMax"/> once everything is written.</param>
     /// <returns>The number of bytes; 0 if not even one block fits.</returns>
-    public int Encode(Span<byte> destination, ref int next)
+    public int Encode(Span<byte> destination, ref int next) => Encode(destination, ref next, withScenery: true);
+
+    /// <summary>Clients that cannot show scenery read only format 1.</summary>
+    internal int Encode(Span<byte> destination, ref int next, bool withScenery)
     {
-        if (destination.Length < HeaderBytes)
+        var scenery = withScenery && next == 0 ? Scenery?.Bytes : null;
+        var (length, blocks) = (HeaderBytes + (sizeof(ushort) + scenery?.Length ?? 0), 0);
+        if (destination.Length < length)
             return 0;
 
-        destination[0] = Format;
+        destination[0] = scenery is null ? Format : SceneryFormat;
+        if (scenery is not null)
+        {
+            BinaryPrimitives.WriteUInt16LittleEndian(destination[HeaderBytes..], (ushort)scenery.Length);
+            scenery.CopyTo(destination[(HeaderBytes + sizeof(ushort))..]);
+        }
+
         BinaryPrimitives.WriteUInt32LittleEndian(destination[1..], Version);
-        var (length, blocks) = (HeaderBytes, 0);
         for (; next < BlocksMax; next++)
         {
             if (_blocks[next] is not (> 0 and var lent))
@@ -209,6 +230,9 @@ public sealed class ChunkDelta
             }
         }
 
+        if (other.Version > Version ||
+            (other.Version == Version && (other.Scenery?.Bytes).AsSpan().SequenceCompareTo(Scenery?.Bytes) > 0))
+            Scenery = other.Scenery;
         Version = Math.Max(Version, other.Version);
     }
 
@@ -246,6 +270,8 @@ public sealed class ChunkDelta
             }
         }
 
+        if (change.Scenery is not null)
+            Scenery = (Scenery ?? ChunkScenery.None).With(change.Scenery);
         Version = change.Version;
     }
 
@@ -259,6 +285,7 @@ public sealed class ChunkDelta
         }
 
         (Voxels, Version) = (0, 0);
+        Scenery = null;
     }
 
     /// <summary>Reads bytes that <see cref="IsWellFormed"/> has looked through.</summary>
@@ -268,16 +295,31 @@ public sealed class ChunkDelta
         Read(bytes);
     }
 
+    /// <summary>Whether an encoded delta or change has voxels.</summary>
+    internal static bool HasVoxels(ReadOnlySpan<byte> bytes) => bytes is not [_, _, _, _, _, 0, 0, ..];
+
+    /// <summary>The scenery in a delta that <see cref="IsWellFormed"/>; empty in format 1.</summary>
+    internal static ReadOnlySpan<byte> SceneryIn(ReadOnlySpan<byte> bytes) => bytes[0] == SceneryFormat
+        ? bytes.Slice(HeaderBytes + sizeof(ushort), BinaryPrimitives.ReadUInt16LittleEndian(bytes[HeaderBytes..]))
+        : default;
+
     /// <summary>Whether bytes are a delta, or a change, and how many blocks it has.</summary>
     internal static bool IsWellFormed(ReadOnlySpan<byte> bytes, out int blocks, bool isChange = false)
     {
         blocks = 0;
-        if (bytes.Length is < HeaderBytes or > DeltaBytesMax || bytes[0] != Format)
+        if (bytes.Length is < HeaderBytes or > DeltaBytesMax || bytes[0] is not (Format or SceneryFormat))
             return false;
+
+        if (bytes[0] == SceneryFormat)
+        {
+            var reader = new WireReader(bytes[HeaderBytes..]);
+            if (!ChunkScenery.IsWellFormed(reader.Bytes(reader.UInt16()), isChange))
+                return false;
+        }
 
         var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[1..]);
         blocks = BinaryPrimitives.ReadUInt16LittleEndian(bytes[5..]);
-        bytes = bytes[HeaderBytes..];
+        bytes = BlocksIn(bytes);
         var previous = -1;
         for (var i = 0; i < blocks; i++)
         {
@@ -398,6 +440,9 @@ public sealed class ChunkDelta
         }
     }
 
+    private static ReadOnlySpan<byte> BlocksIn(ReadOnlySpan<byte> bytes) =>
+        bytes[(bytes[0] == SceneryFormat ? HeaderBytes + sizeof(ushort) + SceneryIn(bytes).Length : HeaderBytes)..];
+
     private void Drop(int number)
     {
         _store.GiveBack(_blocks[number] - 1);
@@ -489,7 +534,8 @@ public sealed class ChunkDelta
     {
         Version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[1..]);
         var blocks = BinaryPrimitives.ReadUInt16LittleEndian(bytes[5..]);
-        bytes = bytes[HeaderBytes..];
+        Scenery = SceneryIn(bytes) is { IsEmpty: false } scenery ? new ChunkScenery(scenery) : null;
+        bytes = BlocksIn(bytes);
         for (var i = 0; i < blocks; i++)
         {
             var head = BinaryPrimitives.ReadUInt16LittleEndian(bytes);

@@ -1,9 +1,11 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Pieces;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
-/// The incremental changes made by terrain edits, encoded per chunk for replication through <see cref="Voxels.VoxelField.ApplyChange"/>. Their size depends on
+/// The incremental changes made by terrain edits, encoded per chunk for replication through <see cref="VoxelField.ApplyChange"/>. Their size depends on
 /// the edit, not on earlier edits of the chunk. Reuse one instance across edits. Not thread-safe.
 /// </summary>
 /// <remarks>The encoding is that of a <see cref="ChunkDelta"/>, except that density -128 resets a voxel to the generated terrain.</remarks>
@@ -28,6 +30,16 @@ internal sealed class TerrainChanges
     {
         _chunks.Clear();
         _used = 0;
+    }
+
+    /// <summary>Changes the scenery of a chunk, and notes that. The caller has checked the limits.</summary>
+    internal void Apply(VoxelField field, ChunkId chunk, ChunkScenery change)
+    {
+        _chunk.Version = (uint)Math.Min((field.DeltaOf(chunk)?.Version ?? 0) + 1L, uint.MaxValue);
+        _chunk.Scenery = change;
+        Close(chunk);
+        if (field.ApplyChange(chunk, Bytes(Count - 1)) is not DeltaOutcome.Taken and var outcome)
+            throw new InvalidOperationException($"A change of {change.Bytes.Length} bytes to the scenery of chunk {chunk} is {outcome}.");
     }
 
     internal void Note(int index, sbyte density, byte material, uint version)

@@ -52,8 +52,8 @@ internal static class BodyMovement
     {
         var frameOrigin = DoubleVector.From(origin);
         var feet = frameOrigin + FiniteOrZero(DoubleVector.From(body.Position));
-        var solids = new Solids(field, structures, feet);
         var velocity = FiniteOrZero(DoubleVector.From(body.Velocity));
+        var solids = new Solids(field, structures, feet, Math.Min(velocity.Length * SecondsPerTick, 1));
         var frame = new SurfaceFrame(feet);
         var wish = new Wish(input, frame, factors);
         var hasGround = IsWithinSpace(feet);
@@ -192,7 +192,8 @@ internal static class BodyMovement
         }
 
         var heading = wish.Level.NormalizedOr(default);
-        if (DoubleVector.Dot(heading, foot.Normal) < 0 && Ledge.TryClimb(solids, from, feet, up, heading, out var climbed))
+        if (DoubleVector.Dot(heading, foot.Normal) < 0 &&
+            Ledge.TryClimb(solids.Widened(from, Ledge.FarReachMetres), from, feet, up, heading, out var climbed))
         {
             feet = climbed;
             return true;

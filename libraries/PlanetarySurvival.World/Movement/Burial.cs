@@ -21,7 +21,9 @@ internal static class Burial
 
     /// <summary>The nearest free place that it finds, or the place <see cref="RiseMetresMax"/> higher if there is none so near.</summary>
     public static DoubleVector Leave(in Solids solids, DoubleVector feet, DoubleVector up) =>
-        TryPush(solids, feet, up, out var free) && solids.AllowsPush(feet, free, up) ? free : Rise(solids, feet, up);
+        TryPush(solids.Widened(feet, PushMetresMax), feet, up, out var free) && solids.AllowsPush(feet, free, up)
+            ? free
+            : Rise(solids, feet, up);
 
     private static bool TryPush(in Solids solids, DoubleVector feet, DoubleVector up, out DoubleVector free)
     {
@@ -45,7 +47,7 @@ internal static class Burial
     {
         // The search does not pause among structures: the next tick would not know on which side of a wall the body belongs.
         var end = RiseMetresMax;
-        while (!solids.Around(feet + up * end).Boxes.IsEmpty)
+        while (!solids.Around(feet + up * end, PushMetresMax).Boxes.IsEmpty)
             end += PushMetresMax;
 
         for (var height = RiseStepMetres; height < end; height += RiseStepMetres)
@@ -56,7 +58,7 @@ internal static class Burial
             if (solids.Field.Sample(place + up * Capsule.MiddleMetres, out _) >= 0)
                 continue;
 
-            var there = solids.Around(place);
+            var there = solids.Around(place, PushMetresMax);
             if (TryPush(there, place, up, out var free) && there.AllowsPush(place, free, up) &&
                 Settle(there, free, up) is var settled && !solids.EntersClosedRoom(feet, settled, up))
                 return settled;

@@ -1,5 +1,6 @@
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Space;
+using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Movement;
@@ -104,6 +105,18 @@ internal static class Capsule
         {
             var (own, half) = (box.Axes.In(FloatVector.From(feet - box.Centre)), box.Shape.Half);
             var drop = own.Y - half.Y;
+
+            // A grid is flat and a ramp is tilted, so neither is level like a structure.
+            if (box.Kind != SolidKind.Structure)
+            {
+                var ownUp = box.Axes.In(FloatVector.From(up));
+                if (ownUp.Y < BodyMovement.WalkableCosine)
+                    continue;
+
+                drop = (drop + (float)PlayerSize.RadiusMetres * (ownUp.Y - 1)) / ownUp.Y;
+                own += ownUp * ((float)PlayerSize.RadiusMetres - drop);
+            }
+
             if (Math.Abs(own.X) <= half.X && Math.Abs(own.Z) <= half.Z && drop > -TopMetresMax && (!found || drop < dropMetres))
                 (found, dropMetres) = (true, drop);
         }

@@ -10,7 +10,7 @@ internal static class Ledge
 
     // Half-way between two voxels a step is a steep ramp; its upper end is looked for shortly behind the capsule's front, and a bit further.
     private const double NearReachMetres = 0.6;
-    private const double FarReachMetres = 0.95;
+    public const double FarReachMetres = 0.95;
 
     private const double SlackMetres = 0.03;
     private const int DescentsMax = 4;

@@ -4,8 +4,8 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Movement;
 
-/// <summary>The ground and the structures that a body at one place collides with.</summary>
-internal readonly ref struct Solids(VoxelField field, SolidStructures? structures, DoubleVector place)
+/// <summary>The ground and the boxes that a body at one place collides with.</summary>
+internal readonly ref struct Solids
 {
     /// <summary>No shorter push gets a free body past the thinnest wall. Ordinary movement has only such pushes.</summary>
     private const double HarmlessPushMetres = 0.6;
@@ -13,11 +13,32 @@ internal readonly ref struct Solids(VoxelField field, SolidStructures? structure
     /// <summary>Deep in rock the field flattens, and a push along it can throw a body hundreds of metres into the air.</summary>
     private const double PushMetresMax = 6;
 
-    public readonly VoxelField Field = field;
-    public readonly ReadOnlySpan<SolidBox> Boxes = structures is null ? default : structures.Near(place);
-    private readonly SolidStructures? _structures = structures;
+    /// <summary>From a body's middle to what it can touch at its place: half its height, a step up or down, and a push aside.</summary>
+    private const float CloseMetres = 1.7f;
 
-    public Solids Around(DoubleVector feet) => new(Field, _structures, feet);
+    public readonly VoxelField Field;
+    public readonly ReadOnlySpan<SolidBox> Boxes;
+    private readonly SolidStructures? _structures;
+
+    /// <summary>For a body that moves so far from its place. Only one is valid at a time, beside one from <see cref="Around"/>.</summary>
+    public Solids(VoxelField field, SolidStructures? structures, DoubleVector place, double travelMetres = 0)
+        : this(field, structures, structures is null ? default : structures.Within(place, CloseMetres + (float)travelMetres, isWide: false))
+    {
+    }
+
+    private Solids(VoxelField field, SolidStructures? structures, ReadOnlySpan<SolidBox> boxes)
+    {
+        Field = field;
+        Boxes = boxes;
+        _structures = structures;
+    }
+
+    /// <summary>For a search that reaches so far from a place. It is valid until the next call.</summary>
+    public Solids Around(DoubleVector feet, double metres) =>
+        new(Field, _structures, _structures is null ? default : _structures.Within(feet, CloseMetres + (float)metres, isWide: true));
+
+    /// <summary>The same in a world with pieces or plants. Without them, nothing near was left out.</summary>
+    public Solids Widened(DoubleVector feet, double metres) => _structures?.Scenery is null ? this : Around(feet, metres);
 
     /// <summary>Whether a push takes the feet from one place to another without passing through a structure.</summary>
     public bool AllowsPush(DoubleVector from, DoubleVector to, DoubleVector up) => (to - from).LengthSquared switch

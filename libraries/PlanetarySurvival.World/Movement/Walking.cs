@@ -33,11 +33,7 @@ internal static class Walking
     /// <summary>The rotation of something that stands upright at a place and faces a yaw.</summary>
     public static Vector4 Upright(WorldPosition place, ushort yaw)
     {
-        var frame = new SurfaceFrame(DoubleVector.From(place));
-        var (sine, cosine) = Angle.SineCosine(yaw);
-        var rotation = BodyRotation.Of(new BodyAxes(
-            FloatVector.From(frame.Right * cosine - frame.Forward * sine), FloatVector.From(frame.Up),
-            FloatVector.From(frame.Forward * cosine + frame.Right * sine)));
+        var rotation = BodyRotation.Of(BodyAxes.Upright(DoubleVector.From(place), yaw));
         return new Vector4(rotation.X, rotation.Y, rotation.Z, rotation.W);
     }
 }

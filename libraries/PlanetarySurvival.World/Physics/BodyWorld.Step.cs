@@ -339,7 +339,7 @@ public sealed partial class BodyWorld
             var knows = old < before.Length && before[old].Id == id;
             var known = knows ? _groundPointsBefore.AsSpan(before[old].First, before[old].Count) : default;
             AddGround(field, i, row, known);
-            if (structures is { Count: > 0 })
+            if (structures is { IsEmpty: false })
                 AddStructures(structures, i, row, known);
             for (; player < _playerPairCount && (int)(_playerPairs[player] >> 32) == i; player++)
                 AddPlayer(_players[(int)(uint)_playerPairs[player]], i, row);
@@ -396,8 +396,12 @@ public sealed partial class BodyWorld
         var margin = Math.Max(MarginOfContactMetres, Math.Min(body.Velocity.Length * SecondsPerTick, shape.CoreMetres));
         var friction = _surfaces[row].FrictionRoot * GroundFrictionRoot;
         var feature = BoxFeature;
+        var reach = 1.8f * (shape.ReachMetres + margin);
         foreach (ref readonly var box in structures.Near(_places[row]))
         {
+            if (box.SquareMetresTo(_places[row]) > reach * reach)
+                continue;
+
             _shapesTouch.Collide(shape, _axes[row], box.Shape, box.Axes, FloatVector.From(box.Centre - _places[row]), margin, _manifold);
             for (var i = 0; i < _manifold.Count; i++)
             {

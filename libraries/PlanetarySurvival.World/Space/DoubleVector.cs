@@ -49,5 +49,7 @@ internal readonly struct DoubleVector(double x, double y, double z)
         return new(place.X * metresPerUnit, place.Y * metresPerUnit, place.Z * metresPerUnit);
     }
 
+    public WorldPosition ToWorld() => WorldPosition.FromMetres(X, Y, Z);
+
     public Vector3 ToSingle() => new((float)X, (float)Y, (float)Z);
 }

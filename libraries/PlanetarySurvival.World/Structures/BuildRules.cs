@@ -5,6 +5,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Pieces;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Voxels;
@@ -22,6 +23,9 @@ internal static class BuildRules
 
     private const double BearingMetres = 1;
 
+    /// <summary>A piece that is steeper than 8 degrees carries no structure.</summary>
+    private const double LevelCosine = 0.99;
+
     /// <summary>Returns the body of a structure at a position. It is static, so its mass is 0.</summary>
     /// <param name="kind">The structure type.</param>
     /// <param name="id">The body's id.</param>
@@ -30,12 +34,54 @@ internal static class BuildRules
     public static BodyRecord Standing(StructureKind kind, BodyId id, WorldPosition foot, ushort yaw)
     {
         var place = DoubleVector.From(foot);
-        var frame = new SurfaceFrame(place);
-        var (sine, cosine) = Angle.SineCosine(yaw);
-        var rotation = BodyRotation.Of(new BodyAxes(
-            FloatVector.From(frame.Right * cosine - frame.Forward * sine), FloatVector.From(frame.Up),
-            FloatVector.From(frame.Forward * cosine + frame.Right * sine)));
-        var centre = place + frame.Up * kind.Shape.HalfY;
+        return Standing(kind, id, place + new SurfaceFrame(place).Up * kind.Shape.HalfY, BodyAxes.Upright(place, yaw));
+    }
+
+    /// <summary>Sets a structure into the piece that holds it, or onto the piece or ground at a place. Null if there is none.</summary>
+    public static BodyRecord? Site(VoxelField field, SolidStructures solids, StructureKind kind, BodyId id, WorldPosition place, ushort yaw)
+    {
+        var wanted = DoubleVector.From(place);
+        if (HolderOf(solids, kind, wanted) is { } holder)
+            return Standing(kind, id, holder.Grid.Out(holder.Spot.Foot + new FloatVector(0, kind.Shape.HalfY, 0)), holder.Axes);
+
+        var up = new SurfaceFrame(wanted).Up;
+        var (from, to) = (wanted + up * UnevenMetres, wanted - up * FloorMetresMax);
+        if (solids.FirstAlong(from, to, default) is ({ Kind: SolidKind.Piece } floor, > 0 and var share) &&
+            from + (to - from) * share is var foot && field.Sample(foot, out _) < 0)
+        {
+            // Level with the floor, which is not quite level with the planet.
+            var normal = floor.Axes.Y.ToDouble();
+            if (DoubleVector.Dot(normal, up) < LevelCosine)
+                return null;
+
+            var right = DoubleVector.Cross(normal, BodyAxes.Upright(foot, yaw).Z.ToDouble()).NormalizedOr(default);
+            var axes = new BodyAxes(FloatVector.From(right), floor.Axes.Y, FloatVector.From(DoubleVector.Cross(right, normal)));
+            return Standing(kind, id, foot + normal * kind.Shape.HalfY, axes);
+        }
+
+        return GroundQueries.TryFloor(field, place, FloorMetresMax, out var ground) ? Standing(kind, id, ground, yaw) : null;
+    }
+
+    /// <summary>Whether a structure stands on a piece.</summary>
+    public static bool StandsOn(in BodyRecord structure, List<SolidBox> piece)
+    {
+        var outer = SolidBox.Around(structure);
+        var sole = new SolidBox(
+            default, outer.Centre - outer.Axes.Y.ToDouble() * (outer.Shape.HalfY + 0.07), outer.Shape with { HalfY = 0.06f }, outer.Axes,
+            isWall: false, room: null);
+        return piece.Exists(box => box.Overlaps(sole));
+    }
+
+    private static Piece? HolderOf(SolidStructures solids, StructureKind kind, DoubleVector place)
+    {
+        const double snapMetres = 2;
+        var holders = solids.Scenery?.PiecesNear(place, snapMetres).FindAll(piece => solids.Scenery.KindOf(piece).Holds?.Item == kind.Item);
+        return holders is { Count: > 0 } ? holders.MinBy(piece => (piece.Middle - place).LengthSquared) : null;
+    }
+
+    private static BodyRecord Standing(StructureKind kind, BodyId id, DoubleVector centre, in BodyAxes axes)
+    {
+        var rotation = BodyRotation.Of(axes);
         return BodyRecord.AtRest(id, kind.Shape, 0, centre.X, centre.Y, centre.Z) with
         {
             Rotation = new Vector4(rotation.X, rotation.Y, rotation.Z, rotation.W),
@@ -44,10 +90,10 @@ internal static class BuildRules
     }
 
     /// <summary>
-    /// Checks that the terrain supports all corners of a structure (else <see cref="ActionRefusal.Unsupported"/>) and does not intersect it (else
-    /// <see cref="ActionRefusal.Blocked"/>).
+    /// Checks that terrain or pieces support all corners of a structure (else <see cref="ActionRefusal.Unsupported"/>), and that the
+    /// terrain does not intersect it (else <see cref="ActionRefusal.Blocked"/>).
     /// </summary>
-    public static ActionRefusal Check(VoxelField field, in BodyRecord structure)
+    public static ActionRefusal Check(VoxelField field, in BodyRecord structure, SolidStructures? solids = null)
     {
         var (place, axes, shape) = (Place(structure), Axes(structure), structure.Shape);
         var (right, up, forward) = (axes.X.ToDouble() * shape.HalfX, axes.Y.ToDouble(), axes.Z.ToDouble() * shape.HalfZ);
@@ -55,7 +101,7 @@ internal static class BuildRules
         for (var i = 0; i < 4; i++)
         {
             var corner = foot + right * ((i & 1) * 2 - 1) + forward * ((i & 2) - 1);
-            if (field.Sample(corner - up * UnevenMetres, out _) < 0)
+            if (field.Sample(corner - up * UnevenMetres, out _) < 0 && !IsOnPiece(solids, corner - up * 0.05))
                 return ActionRefusal.Unsupported;
         }
 
@@ -114,17 +160,6 @@ internal static class BuildRules
             .Any(box => others.Any(second => Overlap(box.Shape, box.Axes, second.Shape, second.Axes, second.Centre - box.Centre)));
     }
 
-    /// <summary>Whether a player overlaps a structure.</summary>
-    public static bool Overlap(in BodyRecord structure, in KinematicCapsule player)
-    {
-        var feet = new DoubleVector(player.X, player.Y, player.Z);
-        var (up, way) = (feet.NormalizedOr(new DoubleVector(0, 1, 0)), feet - Place(structure));
-        var reach = structure.Shape.ReachMetres + player.HeightMetres;
-        return way.LengthSquared < reach * reach && CapsuleShapes.Touch(
-            structure.Shape, Axes(structure), FloatVector.From(way + up * player.RadiusMetres),
-            FloatVector.From(way + up * (player.HeightMetres - player.RadiusMetres)), player.RadiusMetres, 0, out _, out _, out _);
-    }
-
     private static bool Overlap(in BodyShape shape, in BodyAxes axes, in BodyShape other, in BodyAxes otherAxes, DoubleVector way)
     {
         var reach = shape.ReachMetres + other.ReachMetres;
@@ -134,6 +169,19 @@ internal static class BuildRules
         var touching = new Manifold();
         new ContactShapes().Collide(shape, axes, other, otherAxes, FloatVector.From(way), 0, touching);
         return touching.Count > 0;
+    }
+
+    // A corner may overhang a little, as those of a door in an outer wall do.
+    private static bool IsOnPiece(SolidStructures? solids, DoubleVector corner)
+    {
+        const float overhangMetres = 0.2f;
+        foreach (ref readonly var box in solids?.Scenery is { } scenery ? scenery.Boxes.PiecesNear(corner) : default)
+        {
+            if (box.SquareMetresTo(corner) < overhangMetres * overhangMetres)
+                return true;
+        }
+
+        return false;
     }
 
     private static int Steps(double metres) => Math.Max(1, (int)Math.Ceiling(metres / ChunkId.VoxelMetres));

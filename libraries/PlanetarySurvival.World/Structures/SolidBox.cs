@@ -1,18 +1,26 @@
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Pieces;
+using PlanetarySurvival.World.Plants;
 using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.World.Structures;
 
-/// <summary>A structure that nothing goes through, or a wall of one.</summary>
-/// <param name="structure">Whose it is.</param>
+/// <summary>A box that nothing goes through: a structure, a wall of one, or a part of a piece or plant.</summary>
+/// <param name="structure">The id of whatever it is a part of.</param>
 /// <param name="centre">Metres from the planet's centre.</param>
 /// <param name="shape">A box.</param>
 /// <param name="axes">Of the box.</param>
 /// <param name="isWall">Whether it is a part of a hollow structure, or has no other use than to stand in the way, like a door.</param>
 /// <param name="room">The space that its structure encloses, if any.</param>
-internal readonly struct SolidBox(BodyId structure, DoubleVector centre, BodyShape shape, BodyAxes axes, bool isWall, Room? room)
+/// <param name="kind">What it is a part of.</param>
+internal readonly struct SolidBox(
+    BodyId structure, DoubleVector centre, BodyShape shape, BodyAxes axes, bool isWall, Room? room, SolidKind kind = SolidKind.Structure)
 {
+    /// <summary>Things may reach this far into each other when they are placed, so that those which only touch always fit.</summary>
+    public const float PlayMetres = 0.03f;
+
+    public readonly SolidKind Kind = kind;
     public readonly BodyId Structure = structure;
     public readonly DoubleVector Centre = centre;
     public readonly BodyShape Shape = shape;
@@ -28,6 +36,64 @@ internal readonly struct SolidBox(BodyId structure, DoubleVector centre, BodySha
         return [.. kind.Solid.Select(part => new SolidBox(id, Middle(part), part.Shape, axes, isWall, room))];
 
         DoubleVector Middle(SolidPart part) => centre + axes.Out(FloatVector.From(part.Middle)).ToDouble();
+    }
+
+    /// <summary>The outer box of a body.</summary>
+    public static SolidBox Around(in BodyRecord body) => new(
+        body.Id, new DoubleVector(body.X, body.Y, body.Z), body.Shape,
+        new BodyRotation(body.Rotation.X, body.Rotation.Y, body.Rotation.Z, body.Rotation.W).ToAxes(), isWall: false, room: null);
+
+    /// <summary>Adds the solid boxes of a piece.</summary>
+    public static void Add(in Piece piece, PieceKind kind, List<SolidBox> boxes) =>
+        Add(piece.Id, SolidKind.Piece, kind.Boxes, piece.Grid.Out(piece.Spot.Foot), piece.Axes, boxes);
+
+    /// <summary>Adds the solid boxes of a plant.</summary>
+    public static void Add(Plant plant, List<SolidBox> boxes) =>
+        Add(plant.Id, SolidKind.Plant, plant.Kind.Boxes, DoubleVector.From(plant.Foot), plant.Axes, boxes);
+
+    /// <summary>The square of the distance to a place; 0 inside.</summary>
+    public float SquareMetresTo(DoubleVector place)
+    {
+        var own = Axes.In(FloatVector.From(place - Centre));
+        var (x, y, z) = (Math.Abs(own.X) - Shape.HalfX, Math.Abs(own.Y) - Shape.HalfY, Math.Abs(own.Z) - Shape.HalfZ);
+
+        // Twice the positive part of each, without a branch.
+        return new FloatVector(x + Math.Abs(x), y + Math.Abs(y), z + Math.Abs(z)).LengthSquared * 0.25f;
+    }
+
+    /// <summary>Whether a player or walker with its feet at a place reaches into the box.</summary>
+    public bool HasBodyAt(DoubleVector feet)
+    {
+        var (up, way) = (feet.NormalizedOr(new DoubleVector(0, 1, 0)), feet - Centre);
+        var reach = Shape.ReachMetres + PlayerSize.HeightMetres;
+        return way.LengthSquared < reach * reach && CapsuleShapes.Touch(
+            Shape, Axes, FloatVector.From(way + up * PlayerSize.FootMetres), FloatVector.From(way + up * PlayerSize.HeadMetres),
+            (float)PlayerSize.RadiusMetres - PlayMetres, 0, out _, out _, out _);
+    }
+
+    /// <summary>The point just inside the box that is nearest to a place.</summary>
+    public DoubleVector NearestTo(DoubleVector place)
+    {
+        var own = Axes.In(FloatVector.From(place - Centre));
+        return Centre + Axes.Out(new FloatVector(Clamp(own.X, Shape.HalfX), Clamp(own.Y, Shape.HalfY), Clamp(own.Z, Shape.HalfZ))).ToDouble();
+
+        static float Clamp(float at, float half) => Math.Clamp(at, -Math.Max(half - PlayMetres, 0), Math.Max(half - PlayMetres, 0));
+    }
+
+    /// <summary>Whether no axis separates two boxes by more than a margin, which may be negative.</summary>
+    public bool Overlaps(in SolidBox other, float marginMetres = -PlayMetres)
+    {
+        var way = FloatVector.From(other.Centre - Centre);
+        ReadOnlySpan<FloatVector> axes = [Axes.X, Axes.Y, Axes.Z, other.Axes.X, other.Axes.Y, other.Axes.Z];
+        for (var i = 0; i < 15; i++)
+        {
+            var axis = i < 6 ? axes[i] : FloatVector.Cross(axes[(i - 6) / 3], axes[3 + i % 3]);
+            if (axis.LengthSquared > 1e-4f &&
+                Math.Abs(FloatVector.Dot(way, axis)) > ExtentAlong(axis) + other.ExtentAlong(axis) + marginMetres * axis.Length)
+                return false;
+        }
+
+        return true;
     }
 
     /// <summary>Whether a line segment touches the box.</summary>
@@ -52,4 +118,30 @@ internal readonly struct SolidBox(BodyId structure, DoubleVector centre, BodySha
             return enter <= leave;
         }
     }
+
+    private static void Add(ulong id, SolidKind kind, IReadOnlyList<ShapeBox> shape, DoubleVector foot, in BodyAxes axes, List<SolidBox> boxes)
+    {
+        for (var i = 0; i < shape.Count; i++)
+        {
+            if (shape[i] is not { IsSolid: true } box)
+                continue;
+
+            boxes.Add(new SolidBox(
+                new BodyId(id), foot + axes.Out(FloatVector.From(box.Middle)).ToDouble(), BodyShape.Box(box.Half.X, box.Half.Y, box.Half.Z),
+                box.Tilt == 0 ? axes : axes.Out(box.Axes), isWall: kind == SolidKind.Piece, room: null, kind));
+        }
+    }
+
+    private float ExtentAlong(FloatVector axis)
+    {
+        var own = Axes.In(axis);
+        return Math.Abs(own.X) * Shape.HalfX + Math.Abs(own.Y) * Shape.HalfY + Math.Abs(own.Z) * Shape.HalfZ;
+    }
+}
+
+internal enum SolidKind : byte
+{
+    Structure,
+    Piece,
+    Plant,
 }

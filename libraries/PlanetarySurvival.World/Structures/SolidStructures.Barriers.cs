@@ -32,21 +32,62 @@ public sealed partial class SolidStructures
         return IsSealedBetween(from, to, except);
     }
 
-    /// <summary>The first structure that a line segment meets, and the share of the segment before it; null if there is none.</summary>
-    internal (BodyId Structure, float Share)? FirstAlong(DoubleVector from, DoubleVector to, BodyId except)
+    /// <summary>The first box that a line segment meets, and the share of the segment before it; null if there is none.</summary>
+    internal (SolidBox Box, float Share)? FirstAlong(DoubleVector from, DoubleVector to, BodyId except)
     {
-        var first = default((BodyId Structure, float Share)?);
+        var first = default((SolidBox Box, float Share)?);
         var steps = (int)Math.Ceiling((to - from).Length / ReachMetres);
         for (var step = 0; step < steps; step++)
         {
             foreach (ref readonly var box in Near(from + (to - from) * ((step + 0.5) / steps)))
             {
                 if (box.Structure != except && box.EntryOf(from, to) is { } share && !(first?.Share <= share))
-                    first = (box.Structure, share);
+                    first = (box, share);
             }
+
+            if (first?.Share * steps <= step + 1)
+                break;
         }
 
         return first;
+    }
+
+    /// <summary>Whether a place is inside a piece or plant.</summary>
+    internal bool IsInScenery(WorldPosition place)
+    {
+        var point = DoubleVector.From(place);
+        foreach (ref readonly var box in Near(point))
+        {
+            if (box.Kind != SolidKind.Structure && box.SquareMetresTo(point) == 0)
+                return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether a box overlaps one of those that count.</summary>
+    internal bool Overlaps(in SolidBox box, Func<SolidBox, bool> counts)
+    {
+        // Each part of the box is within reach of its own middle.
+        var half = box.Shape.Half;
+        var (columns, layers, rows) = (Parts(half.X), Parts(half.Y), Parts(half.Z));
+        for (var i = 0; i < columns * layers * rows; i++)
+        {
+            var own = new FloatVector(
+                Middle(i % columns, columns) * half.X, Middle(i / columns % layers, layers) * half.Y, Middle(i / columns / layers, rows) * half.Z);
+            var middle = box.Centre + box.Axes.Out(own).ToDouble();
+            foreach (ref readonly var other in Near(middle))
+            {
+                if (other.SquareMetresTo(middle) <= ReachMetres * ReachMetres && counts(other) && box.Overlaps(other))
+                    return true;
+            }
+        }
+
+        return false;
+
+        static int Parts(float half) => 1 + (int)(half / 1.4f);
+
+        static float Middle(int part, int parts) => (2f * part + 1) / parts - 1;
     }
 
     /// <summary>Whether only one of two points is in a closed room.</summary>
@@ -57,7 +98,7 @@ public sealed partial class SolidStructures
     internal Room? ClosedRoomAround(DoubleVector inside, DoubleVector outside, BodyId except = default)
     {
         var last = default(Room);
-        foreach (ref readonly var box in Near(inside))
+        foreach (ref readonly var box in StructuresNear(inside))
         {
             if (box.Room is not { } room || room == last || room.Structure == except)
                 continue;
@@ -95,7 +136,7 @@ public sealed partial class SolidStructures
     {
         var (outermost, innermost) = (float.MaxValue, float.MinValue);
         var reached = default(DoubleVector?);
-        foreach (ref readonly var box in Near(room.Doorway))
+        foreach (ref readonly var box in StructuresNear(room.Doorway))
         {
             if (!room.IsClosedBy(box))
                 continue;

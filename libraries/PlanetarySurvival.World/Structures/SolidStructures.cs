@@ -13,11 +13,10 @@ namespace PlanetarySurvival.World.Structures;
 /// </summary>
 public sealed partial class SolidStructures
 {
-    private const int CellMetres = 8;
-
     // How far from the place that is asked for something may touch: the way of a tick, a step ahead, and the body itself.
-    private const double ReachMetres = 2.5;
+    internal const double ReachMetres = 2.5;
 
+    private const int CellMetres = 8;
     private const int CellBits = 21;
     private const int CellsMax = (1 << (CellBits - 1)) - 1;
 
@@ -25,6 +24,14 @@ public sealed partial class SolidStructures
 
     // Each box is in all cells from which it can be touched: so one look-up finds all that matter.
     private readonly Dictionary<long, List<SolidBox>> _cells = [];
+
+    private readonly List<SolidBox> _close = [];
+    private readonly List<SolidBox> _wide = [];
+
+    /// <summary>The pieces and plants, which are solid too; null in a world without any.</summary>
+    internal Scenery? Scenery { get; set; }
+
+    internal bool IsEmpty => Count == 0 && Scenery is null;
 
     /// <summary>The number of structures.</summary>
     public int Count => _standing.Count + _unindexed.Count;
@@ -84,7 +91,41 @@ public sealed partial class SolidStructures
 
     /// <summary>All that a body may touch within a tick, and some more.</summary>
     /// <param name="place">Metres from the planet's centre.</param>
-    internal ReadOnlySpan<SolidBox> Near(DoubleVector place)
+    internal NearBoxes Near(DoubleVector place) => Scenery is null
+        ? new NearBoxes(StructuresNear(place), default, default)
+        : new NearBoxes(StructuresNear(place), Scenery.Boxes.PiecesNear(place), Scenery.Boxes.PlantsNear(place));
+
+    /// <summary>
+    /// Those of the boxes <see cref="Near"/> a body's feet that come within a distance of its middle, and maybe some more. A body tests
+    /// each a dozen times in a step, and a house has a hundred near it.
+    /// </summary>
+    /// <param name="feet">Metres from the planet's centre.</param>
+    /// <param name="metres">The distance.</param>
+    /// <param name="isWide">Chooses one of two buffers. The result is valid until the next call with the same one.</param>
+    internal ReadOnlySpan<SolidBox> Within(DoubleVector feet, float metres, bool isWide)
+    {
+        if (Scenery is null)
+            return StructuresNear(feet);
+
+        var boxes = isWide ? _wide : _close;
+        var middle = feet + feet.NormalizedOr(default) * (PlayerSize.HeightMetres / 2);
+        boxes.Clear();
+        Keep(StructuresNear(feet));
+        Keep(Scenery.Boxes.PiecesNear(feet));
+        Keep(Scenery.Boxes.PlantsNear(feet));
+        return CollectionsMarshal.AsSpan(boxes);
+
+        void Keep(ReadOnlySpan<SolidBox> near)
+        {
+            foreach (ref readonly var box in near)
+            {
+                if (box.SquareMetresTo(middle) <= metres * metres)
+                    boxes.Add(box);
+            }
+        }
+    }
+
+    private ReadOnlySpan<SolidBox> StructuresNear(DoubleVector place)
     {
         IndexAround(place);
         return _standing.Count > 0 && _cells.TryGetValue(Cell(Index(place.X), Index(place.Y), Index(place.Z)), out var boxes)

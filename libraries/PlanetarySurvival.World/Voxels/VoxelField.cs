@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Pieces;
 using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Terrain;
 
@@ -98,6 +99,9 @@ public sealed class VoxelField
 
     /// <summary>The number of edited blocks of 4³ voxels.</summary>
     public int EditedBlocks => EditedBlocksMax - _blocks.Left;
+
+    /// <summary>Changes with every edit, so that what was derived from the edits can be kept until then.</summary>
+    internal uint Revision { get; private set; }
 
     /// <summary>Returns the eight densities of the cell whose minimum corner is voxel (x, y, z).</summary>
     public CellCorners Cell(int x, int y, int z)
@@ -272,6 +276,9 @@ public sealed class VoxelField
     /// </summary>
     public int EncodeDelta(ChunkId id, Span<byte> destination, ref int next) => (DeltaOf(id) ?? NoEdits).Encode(destination, ref next);
 
+    internal int EncodeDelta(ChunkId id, Span<byte> destination, ref int next, bool withScenery) =>
+        (DeltaOf(id) ?? NoEdits).Encode(destination, ref next, withScenery);
+
     /// <summary>Replaces a chunk's edits with an encoded delta, from storage or from a copy that is known to be newer.</summary>
     public DeltaOutcome LoadDelta(ChunkId id, ReadOnlySpan<byte> bytes) => TakeDelta(id, bytes, Taking.InPlace);
 
@@ -282,6 +289,9 @@ public sealed class VoxelField
     /// Applies an incremental change from <see cref="TerrainChanges"/>. The chunk must have the same edits as the source had before that change.
     /// </summary>
     public DeltaOutcome ApplyChange(ChunkId id, ReadOnlySpan<byte> bytes) => TakeDelta(id, bytes, Taking.OnTop);
+
+    /// <summary>The pieces and harvested plants of a chunk; null if it has none.</summary>
+    internal ChunkScenery? SceneryOf(ChunkId id) => DeltaOf(id)?.Scenery;
 
     /// <summary>What a chunk is before any edit.</summary>
     internal ChunkKind KindOf(ChunkId id) => _kinds.Of(id);
@@ -297,6 +307,7 @@ public sealed class VoxelField
     /// <summary>The chunk, made ready to be edited. The caller has looked whether there is room.</summary>
     internal HeldChunk HoldForEdit(ChunkId id)
     {
+        Revision++;
         var held = _chunks.Find(id) ?? Hold(id);
         if (held.Delta is null)
         {
@@ -397,13 +408,18 @@ public sealed class VoxelField
         var own = DeltaOf(id);
         if (!TakesAllDeltas && !HasRoom(own is null ? 1 : 0, taking != Taking.InPlace || own is null ? blocks : blocks - own.Blocks))
             return DeltaOutcome.Full;
-        if (blocks == 0 && own is null)
+        var scenery = ChunkDelta.SceneryIn(bytes);
+        if (taking == Taking.OnTop && scenery.Length + own?.Scenery?.Bytes.Length > ChunkScenery.BytesMax)
+            return DeltaOutcome.Full;
+
+        if (blocks == 0 && scenery.IsEmpty && own is null)
             return DeltaOutcome.Taken;
 
         var held = HoldForEdit(id);
         var delta = held.Delta!;
-        if (held.Voxels is { } before)
-            delta.TakeOff(before.Density, before.Material);
+        var voxels = blocks > 0 || taking == Taking.InPlace ? held.Voxels : null;
+        if (voxels is not null)
+            delta.TakeOff(voxels.Density, voxels.Material);
 
         (taking == Taking.InPlace ? delta : _scratch).DecodeTrusted(bytes);
         if (taking == Taking.Merge)
@@ -411,8 +427,8 @@ public sealed class VoxelField
         else if (taking == Taking.OnTop)
             delta.Apply(_scratch);
 
-        if (held.Voxels is { } after)
-            delta.ApplyTo(after.Density, after.Material);
+        if (voxels is not null)
+            delta.ApplyTo(voxels.Density, voxels.Material);
         DropIfNone(held);
         return DeltaOutcome.Taken;
     }

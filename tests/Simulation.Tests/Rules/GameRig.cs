@@ -108,6 +108,9 @@ internal sealed class GameRig
     /// <summary>The messages of what handlers have thrown.</summary>
     public IEnumerable<string> Failures => Happenings.OfType<HandlerFailed>().Select(failure => failure.Cause.Message);
 
+    /// <summary>False for clients of release 1.3.</summary>
+    public bool OffersScenery { get; set; } = true;
+
     /// <summary>Whether the database answers polls.</summary>
     public bool Polls { get; set; } = true;
 

@@ -113,6 +113,9 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
         if (game is null)
             return;
 
+        var offer = new ExtensionList(IsAnswer: false, ProtocolExtensions.Scenery);
+        if (game.Content.HasScenery && rig.OffersScenery)
+            rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, offer.Write(_buffer)));
         rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new PlanetHello(rig.Owner.Context.Planet.Key).Write(_buffer)));
         rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new GameHello(game.Name).Write(_buffer)));
     }

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.World.Tests.Structures;
@@ -75,9 +76,9 @@ public class BuildRulesTests
     [InlineData(0, 1.0, false)]
     public void Nobody_is_built_in(double x, double z, bool expected)
     {
-        var player = new KinematicCapsule(x, BodyGround.SurfaceMetres, z, default, 0.4f, 1.8f);
+        var feet = new DoubleVector(x, BodyGround.SurfaceMetres, z);
 
-        Assert.Equal(expected, BuildRules.Overlap(Standing(0, 0, 0), player));
+        Assert.Equal(expected, SolidBox.Around(Standing(0, 0, 0)).HasBodyAt(feet));
     }
 
     private static BodyRecord Standing(double x, double y, double z, ushort yaw = 0)

@@ -77,6 +77,9 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>Whether the client's hello has named this server's game.</summary>
     public bool KnowsGame { get; set; }
 
+    /// <summary>Whether it is sent pieces and plants.</summary>
+    public bool SeesScenery => KnowsGame && (Extensions & ProtocolExtensions.Scenery) > 0;
+
     /// <summary>That of the planet which the client has downloaded; 0 for none.</summary>
     public ulong PlanetKey { get; set; }
 

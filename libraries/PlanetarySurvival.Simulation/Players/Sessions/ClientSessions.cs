@@ -427,7 +427,8 @@ internal sealed class ClientSessions(
     }
 
     private bool MustUpdate(Client client) => client.PlanetKey != context.Planet.Key ||
-        (context is { Game: not null, Options.RefuseClientsWithoutGame: true } && !client.KnowsGame);
+        (context is { Game: not null, Options.RefuseClientsWithoutGame: true } && !client.KnowsGame) ||
+        (context is { Game: not null, HasScenery: true } && client is { KnowsGame: true, SeesScenery: false });
 
     private void TellToWait(Client client)
     {

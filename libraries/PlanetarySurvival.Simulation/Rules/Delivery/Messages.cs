@@ -11,8 +11,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// goes as a transfer, whose target runs the handlers or takes the message over. One that cannot take effect stays, and is tried again.
 /// </summary>
 internal sealed class Messages(
-    TickContext context, OwnedRegions regions, PlayerRoster players, MessageRoutes routes, PlaceEffects places, StructureEffects structures)
-    : ICargoHandler
+    TickContext context, OwnedRegions regions, PlayerRoster players, MessageRoutes routes, PlaceEffects places, StructureEffects structures,
+    PieceEffects pieces) : ICargoHandler
 {
     /// <summary>Messages that are delivered at once after one handler. Further ones wait a tick, so that answers cannot hang it.</summary>
     private const int ChainMax = 64;
@@ -40,7 +40,7 @@ internal sealed class Messages(
     /// <summary>Lets the simulator check why a message becomes undelivered.</summary>
     public Action<PendingMessage>? Undelivered { get; set; }
 
-    private Recipients Recipients => field ??= new(context, players, Transaction!, places, structures);
+    private Recipients Recipients => field ??= new(context, players, Transaction!, places, structures, pieces);
 
     /// <summary>Fires the timers of a region that are due, and tries its pending messages again.</summary>
     public void Step(OwnedRegion region)

@@ -8,7 +8,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Lets a message take effect in a region: it runs the handlers, or has an order carried out.</summary>
 internal sealed class Recipients(
-    TickContext context, PlayerRoster players, Transaction transaction, PlaceEffects places, StructureEffects structures)
+    TickContext context, PlayerRoster players, Transaction transaction, PlaceEffects places, StructureEffects structures,
+    PieceEffects pieces)
 {
     /// <summary>A recipient may move a little while the message is on its way.</summary>
     public const int RangeMetres = GameContext.RangeMetresMax + 10;
@@ -28,6 +29,9 @@ internal sealed class Recipients(
             return End(region, message);
         if (message.IsForStructure)
             return structures.Apply(region, message, transaction);
+        if (message.IsForPieces)
+            return pieces.Apply(region, message, transaction);
+
         if (message.IsForTerrain || message.Purpose == MessagePurpose.Move)
             return places.Apply(region, message, transaction);
 

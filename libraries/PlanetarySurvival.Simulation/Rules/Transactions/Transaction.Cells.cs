@@ -1,6 +1,7 @@
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Queries;
+using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -8,7 +9,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 internal sealed partial class Transaction
 {
     /// <summary>
-    /// Population keeps this far from the centre of each player's structure, which leaves the yards between them free too.
+    /// Population keeps this far from the centre of each player's structure and piece, which leaves the yards between them free too.
     /// </summary>
     private const double SettledMetres = 20;
 
@@ -60,8 +61,17 @@ internal sealed partial class Transaction
             throw Exceeded(
                 $"populates a region that has only {RegionEntities.CountMax / 2} places of that kind left, which it must leave free");
 
+        return IsUnsettled(place);
+    }
+
+    private bool IsUnsettled(WorldPosition place)
+    {
         AwaitSurroundings(place, SettledMetres);
+        if (solids.Scenery is not null && !_region.Paging.TryUse(place))
+            Refuse(ActionRefusal.TooSoon);
+
         structures.Update();
-        return structures.Near(place, SettledMetres).TrueForAll(structure => structure.Owner.IsNone);
+        return structures.Near(place, SettledMetres).TrueForAll(structure => structure.Owner.IsNone) &&
+            solids.Scenery?.PiecesNear(DoubleVector.From(place), SettledMetres).TrueForAll(piece => piece.Builder.IsNone) != false;
     }
 }

@@ -1,7 +1,6 @@
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -98,10 +97,10 @@ internal sealed partial class Transaction
             return false;
 
         // The order goes to the region of the structure's centre.
-        var yaw = (ushort)(long)Math.Round(degrees % 360 / 360 * 65536);
-        var foot = GroundQueries.TryFloor(terrain.Field, place, BuildRules.FloorMetresMax, out var floor) ? floor : place;
-        var site = new Entity { Place = BuildRules.Standing(kind, default, foot, yaw).Place };
-        Order(MessagePurpose.Build, site, new StructureOrder(kind.Item.Number, owner, yaw, foot), price, reply);
+        var yaw = Blueprint.YawOf(degrees);
+        var body = BuildRules.Site(terrain.Field, solids, kind, default, place, yaw) ?? BuildRules.Standing(kind, default, place, yaw);
+        var site = new Entity { Place = body.Place };
+        Order(MessagePurpose.Build, site, new StructureOrder(kind.Item.Number, owner, yaw, place), price, reply);
         return true;
     }
 

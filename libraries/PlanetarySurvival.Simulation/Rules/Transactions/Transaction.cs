@@ -3,6 +3,7 @@ using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Structures;
@@ -15,8 +16,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// </summary>
 internal sealed partial class Transaction(
     TickContext context, OwnedRegions regions, TerrainLedger terrain, SolidStructures solids, PlayerRoster players, GameDefinition game,
-    Surroundings surroundings, Access access, StructureContents contents, KnownStructures structures, IReadOnlySet<string> handlersOff)
-    : GameContext(game)
+    Surroundings surroundings, Access access, StructureContents contents, KnownStructures structures, TerrainCopies terrainCopies,
+    IReadOnlySet<string> handlersOff) : GameContext(game)
 {
     /// <summary>For a transaction that only moves items or upgrades components.</summary>
     public static readonly Handler Nothing = new("the mesh", static _ => { });
@@ -164,7 +165,7 @@ internal sealed partial class Transaction(
                 _refusal = ActionRefusal.OutOfReach;
             if (_tally.Despawned > 0 && _player is null && trigger.Event != PlayerEvent.Removed)
                 Call(Game.HandlersOf(PlayerEvent.Removed));
-            if (trigger.Event is PlayerEvent.ReturnsToSpawn or PlayerEvent.BeforeAction or PlayerEvent.ReadsCopy ||
+            if (trigger.Event is PlayerEvent.ReturnsToSpawn or PlayerEvent.BeforeAction or PlayerEvent.ReadsCopy or PlayerEvent.BuildsFor ||
                 _refusal != ActionRefusal.None)
                 return _refusal;
 
