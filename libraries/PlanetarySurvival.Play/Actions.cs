@@ -10,12 +10,19 @@ internal static class Actions
     private const float BrushMetres = 1.25f;
 
     /// <exception cref="ArgumentException">The action is unknown, or has no target. The message is for the player.</exception>
-    public static uint Do(GameClient client, ActionRequest action, Aim? aim)
+    public static uint Do(GameClient client, ActionRequest action, Aim? aim, PieceSite? site)
     {
         var (content, item) = (client.Content, new ItemId(action.Number));
         var units = action.Size * (int)item.UnitsPerSize;
         return action.Kind switch
         {
+            PlayerActionKind.Dig or PlayerActionKind.Take when aim?.Scenery?.Plant is { } plant => client.Harvest(plant),
+            PlayerActionKind.Take when aim?.Scenery?.Piece is { } piece => client.Dismantle(piece),
+            PlayerActionKind.Strike when action.Target is null && aim?.Scenery?.Piece is { } piece => client.Strike(piece),
+            PlayerActionKind.Mend when action.Target is null && aim?.Scenery?.Piece is { } piece => client.Mend(piece),
+            PlayerActionKind.PlacePiece => site?.Kind.Number == action.Number
+                ? client.Place(site.Value)
+                : throw new ArgumentException("Aim at a base within 5 m, or begin one with a foundation."),
             PlayerActionKind.Dig => client.Dig(Ground().Place, BrushMetres),
             PlayerActionKind.Fill when content.FindItem(item) is { Id.IsMaterial: true } => client.Fill(Ground().Place, BrushMetres, (Material)item.Number),
             PlayerActionKind.Build when content.FindStructure(action.Number) is { } kind => client.Build(Ground().Place, kind),
@@ -25,7 +32,7 @@ internal static class Actions
             {
                 { Item.IsStructure: true } structure => client.Dismantle(structure.Id),
                 { Type: null } drop => client.Take(drop.Id),
-                _ => throw new ArgumentException("Aim at an item drop or a structure within 5 m."),
+                _ => throw new ArgumentException("Aim at an item drop, plant, structure or piece within 5 m."),
             },
             PlayerActionKind.Craft when content.FindRecipe(action.Number) is { } recipe => client.Craft(recipe),
             PlayerActionKind.Learn when content.FindTechnology(action.Number) is { } technology => client.Learn(technology),

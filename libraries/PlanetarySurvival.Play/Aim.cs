@@ -6,7 +6,7 @@ using PlanetarySurvival.World.Queries;
 
 namespace PlanetarySurvival.Play;
 
-/// <summary>What a player points at within reach: a point of the terrain, or of an item drop, structure or creature.</summary>
+/// <summary>What a player points at within reach: a point of the terrain, or of a piece, plant, item drop, structure or creature.</summary>
 internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
 {
     // Servers allow 6 m from the hand, and the ray may start at the eyes.
@@ -14,11 +14,20 @@ internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
     private const float StepMetres = 0.1f;
     private const float PlayerRadiusMetres = 0.35f;
 
+    public SceneryHit? Scenery { get; init; }
+
     public static Aim? Along(Placement pointer, GameClient client)
     {
         var ray = new GroundRayQuestion(pointer.Position, Vector3.Transform(Vector3.UnitZ, pointer.Rotation), ReachMetres);
         var aim = GroundQueries.TryRaycast(client.Field!, client.Origin, ray, out var ground) ? new Aim(ground.Position, ground.Normal) : null;
         var nearest = aim is null ? ReachMetres : ground.DistanceMetres;
+        if (client.PointAt(ray.From, ray.Direction) is { } hit && Vector3.Distance(hit.Place, ray.From) is var distance && distance < nearest)
+        {
+            // Just before its surface, which would otherwise be in the way of a hand that reaches for it.
+            aim = new Aim(hit.Place - ray.Direction * 0.01f, -ray.Direction) { Scenery = hit };
+            nearest = distance;
+        }
+
         foreach (var body in client.Bodies)
         {
             if (Vector3.Distance(body.Centre.Position, ray.From) > 2 * ReachMetres)

@@ -26,6 +26,7 @@ internal sealed class Game : IDisposable
     private readonly ConditionedSocket _link = new(new UdpSocket(), new(), Random.Shared.Next(), TimeProvider.System.GetTimestamp());
     private readonly GameClient _client;
     private readonly TerrainMeshes _terrain;
+    private readonly SceneryBatches _scenery;
     private readonly ServerChanges _changes;
     private readonly Account _account;
     private readonly Action<object> _post;
@@ -35,6 +36,7 @@ internal sealed class Game : IDisposable
     private Controls? _controls;
     private long _controlsAt;
     private Aim? _aim;
+    private PieceSite? _site;
     private EntityId _target;
     private GameView _game;
     private GameContent? _content;
@@ -57,6 +59,7 @@ internal sealed class Game : IDisposable
             throw;
         }
 
+        _scenery = new SceneryBatches(_client);
         _changes = new ServerChanges(_client, post);
         _client.Warned += warning => post(new { Type = "notice", warning.Text });
         _client.Heard += line => post(new { Type = "chat", Player = $"{line.Player}", line.Name, line.Text });
@@ -98,8 +101,10 @@ internal sealed class Game : IDisposable
             Update(before);
             if (_content != _client.Content)
                 _post(Views.Content(_content = _client.Content));
+            while (_scenery.TryTake(out var batch))
+                _post(Views.Batch(batch, _client));
             if (!ReferenceEquals(_controls, before))
-                _post(Views.Frame(_client, _game, _aim, _target, _terrain.IsComplete, _controls!.Recentres));
+                _post(Views.Frame(_client, _game, _aim, _site, _target, _terrain.IsComplete && _scenery.IsComplete, _controls!.Recentres));
         }
 
         if (_client.State == ClientState.Failed)
@@ -131,13 +136,13 @@ internal sealed class Game : IDisposable
                     _controlsAt = TimeProvider.System.GetTimestamp();
                     break;
                 case ActionRequest { Kind: PlayerActionKind.Store, Size: 0 } open:
-                    _actionNames[Actions.Do(_client, open, _aim)] = "Open";
+                    _actionNames[Actions.Do(_client, open, _aim, _site)] = "Open";
                     break;
                 case GameRequest action:
                     _actionNames[_game.Perform(_client, action)] = action.Label ?? action.Name;
                     break;
                 case ActionRequest action:
-                    Actions.Do(_client, action, _aim);
+                    Actions.Do(_client, action, _aim, _site);
                     break;
                 case AccountRequest account:
                     _ = _account.HandleAsync(account);
@@ -218,6 +223,9 @@ internal sealed class Game : IDisposable
             var pointer = _client.PlayArea.Of(controls.Aim);
             _aim = Aim.Along(pointer, _client);
             _target = Aim.TargetAlong(pointer, _aim, _client);
+            _site = _client.Content.FindPiece(controls.Piece) is { } kind
+                ? _client.SiteFor(kind, pointer.Position, Vector3.Transform(Vector3.UnitZ, pointer.Rotation))
+                : null;
         }
         else
         {
@@ -225,6 +233,7 @@ internal sealed class Game : IDisposable
         }
 
         _terrain.Update();
+        _scenery.Update();
         _changes.Update();
     }
 }

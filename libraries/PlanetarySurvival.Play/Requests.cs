@@ -25,14 +25,15 @@ internal sealed record Login(string Name, string Password, int DetailMetres, int
 /// The controls, which hold until the next ones, for at most 2 s, and are answered with a frame.
 /// Of the play area only the rotation counts. Head, hands and the aim (along z) are
 /// relative to the play area. <c>Milliseconds</c> is the page's frame time, and <c>Recentres</c> counts the headset's recentres.
+/// <c>Piece</c> is the kind of piece whose site the frame is to have; 0 for none.
 /// </summary>
 internal sealed record Controls(
     sbyte Right, sbyte Forward, PlayerButtons Buttons, Placement PlayArea, Placement Head, Placement LeftHand, Placement RightHand,
-    Placement Aim, double Milliseconds = 0, int Recentres = 0) : Request;
+    Placement Aim, double Milliseconds = 0, int Recentres = 0, byte Piece = 0) : Request;
 
 /// <summary>
-/// An action. The number is that of its item, structure, recipe or technology, and sizes are those of <see cref="Goods"/>. The target is the id of a structure
-/// or player; without one, it is what the player aims at.
+/// An action. The number is that of its item, structure, piece, recipe or technology, and sizes are those of <see cref="Goods"/>. The
+/// target is the id of a structure or player; without one, it is what the player aims at.
 /// </summary>
 internal sealed record ActionRequest(
     PlayerActionKind Kind, ushort Number = 0, byte Size = 1, string? Target = null, ushort Asked = 0, byte AskedSize = 0) : Request;

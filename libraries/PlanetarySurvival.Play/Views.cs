@@ -24,9 +24,21 @@ internal static class Views
             Recipes = kind.Machine?.Recipes.Select(recipe => recipe.Number) ?? [],
             Parts = kind.Solid.Select(part => new { part.Middle, part.Shape }),
         }),
+        Pieces = content.Pieces.Select(kind => new { kind.Number, kind.Name, Takes = Items(kind.Cost), Boxes = Boxes(kind.Boxes) }),
     };
 
-    public static object Frame(GameClient client, GameView game, Aim? aim, EntityId target, bool isTerrainComplete, int recentres) => new
+    public static object Batch(SceneryBatch batch, GameClient client) => new
+    {
+        Type = "batch",
+        batch.Key,
+        Name = batch.Piece?.Name ?? batch.Plant!.Name,
+        Boxes = Boxes(batch.Boxes),
+        Origin = batch.Origin.RelativeTo(client.Origin),
+        Instances = batch.Instances.ToArray().Select(instance => instance.Placement),
+    };
+
+    public static object Frame(
+        GameClient client, GameView game, Aim? aim, PieceSite? site, EntityId target, bool isTerrainComplete, int recentres) => new
     {
         Type = "frame",
         client.State,
@@ -65,7 +77,8 @@ internal static class Views
                 Text = $"{target}",
                 Components = game.ComponentsOf(client, target),
             },
-            Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}" },
+            Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}", Label = LabelOf(aim.Scenery, client) },
+            Site = site is var (kind, placement, refusal) ? new { Piece = kind.Number, Placement = placement, Refusal = refusal } : null,
             Others = client.Others.ToArray()
                 .Select(other => new { Id = $"{other.Id}", Name = client.NameOf(other.Id), other.Body, other.Head, other.Left, other.Right }).ToArray(),
             Crowd = CrowdMessage.ToBytes(client.Crowd),
@@ -102,6 +115,22 @@ internal static class Views
         Asked = new { Item = offer.Asked.Id.Number, offer.Asked.Size },
         offer.IsDone,
     };
+
+    private static IEnumerable<object> Boxes(IReadOnlyList<ShapeBox> boxes) => boxes.Select(box => new
+    {
+        Placement = new Placement(box.Middle, new(box.Rotation.X, box.Rotation.Y, box.Rotation.Z, box.Rotation.W)),
+        Half = (float[])[box.Half.X, box.Half.Y, box.Half.Z],
+        box.Colour,
+    });
+
+    private static string? LabelOf(SceneryHit? hit, GameClient client)
+    {
+        if (hit?.Piece is not { } piece || client.Content.FindPiece(piece.Kind) is not { } kind)
+            return hit?.Plant?.Kind.Name;
+
+        return kind.Name + (client.NameOf(piece.Builder) is { } builder ? $" by {builder}" : "") +
+            (piece.Damage > 0 ? $", damage {piece.Damage} of {kind.Strength}" : "");
+    }
 
     /// <summary>Units by item number.</summary>
     private static Dictionary<int, uint> Items(Stock stock)

@@ -4,6 +4,7 @@ using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Pieces;
+using PlanetarySurvival.World.Plants;
 using PlanetarySurvival.World.Queries;
 using PlanetarySurvival.World.Voxels;
 
@@ -29,7 +30,14 @@ public sealed class Census
     public IEnumerable<Piece> Pieces => Scenery.SelectMany(chunk => chunk.Pieces);
 
     /// <summary>The plants that have been harvested, or have given way to a building, and have not grown back.</summary>
-    public int Stumps => Scenery.Sum(chunk => chunk.Stumps.Length);
+    public IEnumerable<Plant> Stumps
+    {
+        get
+        {
+            var sites = new PlantSites(new VoxelField(ThinWorld.PlanetOf(_game), chunksMax: 1), [.. _game!.Content.Plants]);
+            return Scenery.SelectMany(chunk => chunk.Stumps).Select(stump => sites.Find(stump.Plant)!);
+        }
+    }
 
     internal List<(PlayerId Id, Inventory Inventory, PlayerGameState Game)> Carriers { get; } = [];
 

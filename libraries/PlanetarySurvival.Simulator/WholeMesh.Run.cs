@@ -3,6 +3,7 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -233,8 +234,20 @@ internal sealed partial class WholeMesh
         from player in Players
         from side in Enumerable.Range(0, player.Server is null ? 0 : 27)
         let chunk = ChunkId.At(player.Place).Neighbour(side % 3 - 1, side / 3 % 3 - 1, side / 9 - 1)
-        where !player.Server!.Simulation.Terrain.Encode(chunk).SequenceEqual(new TerrainLedger(player.Client.Field!).Encode(chunk))
+        where !AreEqual(player.Server!.Simulation.Terrain.Field, player.Client.Field!, chunk, withScenery: player.Bot is not null)
         select $"{player.Name} in {chunk}";
+
+    // A client without the game must have no scenery, and misses the versions that changed only that.
+    private static bool AreEqual(VoxelField server, VoxelField client, ChunkId chunk, bool withScenery)
+    {
+        if (withScenery || (server.SceneryOf(chunk) is null && server.DeltaOf(chunk)?.Version == client.DeltaOf(chunk)?.Version))
+            return new TerrainLedger(server).Encode(chunk).SequenceEqual(new TerrainLedger(client).Encode(chunk));
+
+        return client.SceneryOf(chunk) is null && Enumerable.Range(0, ChunkId.Voxels).All(index => Voxel(server, index) == Voxel(client, index));
+
+        (sbyte, byte)? Voxel(VoxelField field, int index) =>
+            field.DeltaOf(chunk) is { } delta && delta.TryGet(index, out var density, out var material) ? (density, material) : null;
+    }
 
     public IEnumerable<string> Troubles()
     {

@@ -56,6 +56,7 @@ public static class Charges
         var structures = c.StructuresNear(BlastMetres);
         foreach (var structure in structures[..Math.Min(structures.Length, StructuresMax)])
             c.Damage(structure, Damage, charge.Raider);
+        c.DamagePieces(c.Self.Place, BlastMetres, Damage, charge.Raider);
         c.Despawn();
     }
 }

@@ -5,7 +5,7 @@ using PlanetarySurvival.Game;
 namespace PlanetarySurvival.Samples.Cookbook;
 
 /// <summary>The first member has founded the clan. Its coins are the items that it holds.</summary>
-[Component(12, Seen.Never)]
+[Component(12, Seen.Nearby)]
 public record struct Clan(Members Members);
 
 [InlineArray(16)]
@@ -13,6 +13,10 @@ public struct Members
 {
     private EntityId _first;
 }
+
+/// <summary>The clan that a player has dealt with last. The player can read it only while it is a member.</summary>
+[Component(26, Seen.BySelf)]
+public record struct Allegiance(EntityAddress Clan);
 
 /// <summary>The player deposits or withdraws coins, or invites the player who is the action's target.</summary>
 [Action(7)]
@@ -28,7 +32,9 @@ public enum ClanWish : byte
     Invite,
 }
 
-/// <summary>A clan is a named entity, so all servers agree on its treasury. The first deposit founds it.</summary>
+/// <summary>
+/// A clan is a named entity, so all servers agree on its treasury. The first deposit founds it, and it owns its members' bases.
+/// </summary>
 public static class Clans
 {
     /// <summary>Clans last, and a world has room for about 8,000 named entities, so founding one has a price.</summary>
@@ -37,9 +43,13 @@ public static class Clans
     public static void Define(GameBuilder game)
     {
         game.Named(4, "clan").With<Clan>().HoldsItems(kinds: 1);
+        game.Subscribe<Allegiance>().AllowSubscriber<Clan>((c, clan) => Has(clan.Members, c.Self));
+        game.BuildsFor(c => c.Get<Allegiance>().Clan.Id is var id && c.Read<Clan>(id) is not null ? id : default);
         game.OnAction<UseClan>(Ask);
         game.OnMessage<ClanRequest, Clan>(Decide);
     }
+
+    private static bool Has(Members members, EntityId player) => ((ReadOnlySpan<EntityId>)members).Contains(player);
 
     private static void Ask(GameContext c, UseClan use)
     {
@@ -50,6 +60,8 @@ public static class Clans
             c.Refuse(ActionRefusal.Nothing);
         else if (!c.Post(c.Named("clan", name), request, "coin", use.Wish == ClanWish.Deposit ? use.Coins : 0u))
             c.Refuse(ActionRefusal.NotCarried);
+        else
+            c.Get<Allegiance>().Clan = c.Named("clan", name);
     }
 
     private static void Decide(GameContext c, ClanRequest request, ref Clan clan)

@@ -11,7 +11,8 @@ public record struct Tended(long At);
 public record struct Inspection;
 
 /// <summary>
-/// A structure is inspected once a day. It is mended while it is in use, and falls apart in five days once it is abandoned.
+/// A structure is inspected once a day. It is mended while it is in use, and falls apart in five days once it is abandoned. The
+/// pieces around a claim post share its fate.
 /// </summary>
 public static class Upkeep
 {
@@ -23,7 +24,7 @@ public static class Upkeep
 
     public static void Define(GameBuilder game, TimeSpan day)
     {
-        foreach (var type in (string[])[Wall, "storage", "habitat"])
+        foreach (var type in (string[])[Wall, "storage", "habitat", Claims.Post])
             game.Structure(type).With<Tended>();
         game.Every<Tended>(ticks: 180, (c, ref tended) => Watch(c, ref tended, (long)day.TotalMilliseconds));
         game.OnMessage<Inspection, Tended>((c, _, ref tended) => Inspect(c, tended, (long)day.TotalMilliseconds));
@@ -47,7 +48,15 @@ public static class Upkeep
     {
         var condition = c.ConditionOf(c.Self)!.Value;
         var points = (condition.Strength + DaysToRuin - 1) / DaysToRuin;
-        if (c.Now - tended.At > GraceDays * day)
+        var isAbandoned = c.Now - tended.At > GraceDays * day;
+
+        // On behalf of the post's owner, whom the claim lets do that.
+        if (condition.Type == Claims.Post && isAbandoned)
+            c.DamagePieces(c.Self.Place, Claims.RadiusMetres, points, by: c.Self.Owner);
+        else if (condition.Type == Claims.Post)
+            c.MendPieces(c.Self.Place, Claims.RadiusMetres, points, by: c.Self.Owner);
+
+        if (isAbandoned)
             c.Damage(c.Self, points, by: default);
         else if (condition.Damage > 0)
             c.Mend(c.Self, points, by: default);

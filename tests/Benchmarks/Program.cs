@@ -1,5 +1,7 @@
 using System.Globalization;
+using PlanetarySurvival.Benchmarks;
 using PlanetarySurvival.Benchmarks.Aged;
+using PlanetarySurvival.Benchmarks.Building;
 using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Clients;
 using PlanetarySurvival.Benchmarks.Creatures;
@@ -55,6 +57,8 @@ return args switch
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
     ["terrain", var checkout] => TerrainFigures.Run(checkout),
+    ["building"] => Figure.Print([.. BuildingFigures.Measure(), .. await TownFailover.MeasureAsync()]),
+    ["building", "alone"] => Figure.Print(BuildingFigures.Measure()),
     ["timers"] => TimerFigures.Run(),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var rate, var seconds] =>
         Baseline.Serve(way, new Traffic(clients, input, snapshot, rate), seconds),
@@ -125,6 +129,8 @@ static int Help()
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
         terrain <folder>   the standard planet's voxels and their cost, beside the checkout in <folder>, whose game server is built in
                            Release; fails if a required figure is missed (one minute)
+        building [alone]   a step inside a base, a base's download, and the tick with 100000 pieces; without "alone" also a failover of real
+                           servers; fails if a required figure is missed (one minute, or nine)
         timers             a server's tick with 100000 waiting timers, and when all of them are overdue (20 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
         entrance <folder>  password logins and the relay's CPU time, beside a mesh of the checkout in <folder>; fails if a required

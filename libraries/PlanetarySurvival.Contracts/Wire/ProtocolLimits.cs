@@ -42,7 +42,7 @@ public static class ProtocolLimits
     public const int EarshotMetres = 150;
 
     /// <summary>A client is sent the pieces and harvested plants of the chunks that come within this many metres of its player.</summary>
-    public const int SceneryMetres = 160;
+    public const int SceneryMetres = 180;
 
     /// <summary>The maximum size in bytes of the edits in one <see cref="GroundDelta"/>. Larger chunk deltas are split across several messages.</summary>
     public const int GroundBytesMax = 60_000;

@@ -4,7 +4,7 @@ import { confirmLine, openChat, restoreLines } from './chat.js';
 import { createHand, showFigures } from './figures.js';
 import { offerHeadset, readHeadset } from './headset.js';
 import { look } from './hooks.js';
-import { $, addLine, showResult, write } from './hud.js';
+import { $, addLine, reasonOf, showResult, write } from './hud.js';
 import { select, selected, showInventory, step } from './inventory.js';
 import { listen, readKeyboard } from './keyboard.js';
 import { keepName, name, receive, send } from './link.js';
@@ -15,6 +15,7 @@ import { openPanel, showPanel, togglePanel } from './panels.js';
 import { placePlayArea, recentres } from './playarea.js';
 import { endReturning, showPlayers, takeBlocked, takeOffer, takeReturning, takeSpeaker } from './players.js';
 import { showRules, takeGame } from './rules.js';
+import { clearBatches, shiftBatches, showSite, takeBatch } from './scenery.js';
 import { updateSky } from './sky.js';
 import { camera, renderer, rig, scene, shared, standAt } from './stage.js';
 import { lookInside, showStructure, takeResult } from './structure.js';
@@ -35,6 +36,7 @@ receive({
   begin: () => {
     $('changes').replaceChildren();
     clearMeshes();
+    clearBatches();
     look.begin?.();
   },
   game: message => {
@@ -48,12 +50,14 @@ receive({
   },
   frame: message => (frame = message),
   mesh: addMesh,
+  batch: takeBatch,
   removed: ({ id }) => removeMesh(id),
   change: showChange,
   profiles: takeProfiles,
   profile: takeProfile,
   teleported: ({ shift }) => {
     shiftMeshes(shift);
+    shiftBatches(shift);
     endReturning();
   },
   chat: line => {
@@ -81,8 +85,8 @@ const aimed = () => frame?.world?.bodies.find(({ id }) => id === frame.world.aim
 const unlessBound = (command, standard) => () => look.command?.(command, aimed(), selected()) || standard();
 
 function use() {
-  if (selected()?.use) action(selected().use, selected().number);
-  else addLine('Select a material or a structure. Digging yields materials.');
+  if (selected()?.use) action(selected().use, selected().piece ?? selected().number);
+  else addLine('Select a material, structure or piece. Digging yields materials.');
 }
 
 const commands = {
@@ -91,7 +95,7 @@ const commands = {
   use: unlessBound('use', use),
   dig: unlessBound('dig', () => action('Dig')),
   take: () => action('Take'),
-  drop: () => (selected() && selected().use !== 'Build' ? action('Drop', selected().number) : addLine('Select an item to drop.')),
+  drop: () => (selected()?.isItem ? action('Drop', selected().number) : addLine('Select an item to drop.')),
   open: () => (openPanel() === 'structure' ? showPanel() : lookInside()),
   strike: unlessBound('strike', () => action('Strike')),
   mend: () => action('Mend'),
@@ -154,6 +158,7 @@ function sendControls({ right, forward, jump, run, fly, leftHand, rightHand, aim
     aim: pose(aim),
     milliseconds: drawnAt,
     recentres,
+    piece: selected()?.piece ?? 0,
   });
 }
 
@@ -161,6 +166,7 @@ function show({ world, isTerrainComplete }) {
   standAt(world);
   updateSky();
   showFigures(world, content);
+  showSite(world.site, content);
   look.show?.(world);
   showInventory(world, content);
   showStructure(world, content);
@@ -172,8 +178,9 @@ function show({ world, isTerrainComplete }) {
   Object.assign($('fuel'), { max: Math.max($('fuel').max, world.fuel), value: world.fuel, hidden: world.fuel >= $('fuel').max });
 
   const [{ aim }, body] = [world, aimed()];
-  const label = body?.type ?? content.structures[body?.item]?.name ?? content.items[body?.item];
-  write('target', [label, ...(body && look.notesOf?.(body)) ?? []].filter(Boolean).join(', '));
+  const label = body?.type ?? content.structures[body?.item]?.name ?? content.items[body?.item] ?? aim?.label;
+  const refusal = world.site && world.site.refusal !== 'None' && reasonOf(world.site.refusal);
+  write('target', [label, ...(body && look.notesOf?.(body)) ?? [], refusal].filter(Boolean).join(', '));
   showRules(world, world.target?.isPlayer ? world.target.name ?? 'a player' : label);
   marker.visible = aim !== null;
   if (!aim) return;

@@ -23,6 +23,10 @@ const REASONS = {
   Unknown: 'the answer was lost; your inventory shows what happened',
 };
 
+// By the SDK's PlayerActionKind.
+const ACTIONS = { Instruct: 'Recipe', PlacePiece: 'Build', StrikePiece: 'Strike', MendPiece: 'Mend', DismantlePiece: 'Dismantle' };
+
+export const reasonOf = reason => REASONS[reason] ?? reason;
 export const $ = id => document.getElementById(id);
 
 export function element(tag, properties, ...children) {
@@ -51,5 +55,6 @@ export function showResult({ kind, outcome, refusal, gained, spent }, content) {
   const [reason, items] = [outcome === 'Refused' ? refusal : outcome, listItems(gained, content)];
   const details = { Strike: spent ? `the damage is ${spent}` : 'it is destroyed', Mend: `the damage is ${spent}`, Store: `stored ${spent}` };
   if (kind === 'Open' && outcome === 'Done') return;
-  addLine(`${kind === 'Instruct' ? 'Recipe' : kind}: ${items ? `gained ${items}` : (outcome === 'Done' && details[kind]) || (REASONS[reason] ?? reason)}`);
+  const name = ACTIONS[kind] ?? kind;
+  addLine(`${name}: ${items ? `gained ${items}` : (outcome === 'Done' && details[name]) || reasonOf(reason)}`);
 }

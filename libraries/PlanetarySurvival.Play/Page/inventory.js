@@ -1,4 +1,4 @@
-// The belt of carried items and affordable structures, and the crafting panel.
+// The belt of carried items and of what can be built from them, and the crafting panel.
 import { colourOfItem } from './figures.js';
 import { $, element, listItems } from './hud.js';
 import { send } from './link.js';
@@ -11,15 +11,19 @@ export const select = index => (chosen = slots[index]?.number ?? chosen);
 export const step = by => select((slots.indexOf(selected()) + by + slots.length) % slots.length);
 
 export function showInventory({ inventory, experience, learned }, content) {
-  const state = JSON.stringify([inventory, experience, learned, chosen, content.recipes.length, Object.keys(content.items).length]);
+  const state = JSON.stringify([inventory, experience, learned, chosen, content.recipes.length, Object.keys(content.items).length,
+    content.pieces.length]);
   if (state === shown) return;
   shown = state;
 
   const affords = ({ takes }) => Object.entries(takes).every(([item, units]) => inventory[item] >= units);
   slots = [
     ...Object.entries(inventory)
-      .map(([item, units]) => ({ number: +item, name: content.items[item], note: units, use: item < 16 && 'Fill' })),
+      .map(([item, units]) => ({ number: +item, name: content.items[item], note: units, use: item < 16 && 'Fill', isItem: true })),
     ...Object.entries(content.structures).filter(([, kind]) => affords(kind)).map(([item, { name }]) => ({ number: +item, name, note: 'build', use: 'Build' })),
+    // The chosen piece stays when its cost runs out, so that the next click does not use something else.
+    ...content.pieces.filter(kind => affords(kind) || chosen === -kind.number)
+      .map(({ number, name, takes }) => ({ number: -number, piece: number, name, note: listItems(takes, content), use: 'PlacePiece' })),
   ];
   $('slots').replaceChildren(...slots.map((slot, index) => {
     const item = element('li', { className: slot === selected() ? 'selected' : '' }, element('b', {}, `${index + 1}  ${slot.name}`), `\n${slot.note}`);
@@ -35,6 +39,6 @@ export function showInventory({ inventory, experience, learned }, content) {
     heading('Recipes'),
     ...content.recipes.filter(({ needs }) => needs === null || learned.includes(needs))
       .map(recipe => row(recipe.name, listItems(recipe.takes, content), action('Craft', recipe.number, affords(recipe)))),
-    heading('Structures, which appear in the belt once you carry their cost'),
-    ...Object.values(content.structures).map(({ name, takes }) => row(name, listItems(takes, content))));
+    heading('Structures and pieces, which appear in the belt once you carry their cost'),
+    ...[...Object.values(content.structures), ...content.pieces].map(({ name, takes }) => row(name, listItems(takes, content))));
 }

@@ -75,8 +75,12 @@ internal static class PieceRules
     /// <summary>The pieces of one grid may reach into each other, as walls do at a corner.</summary>
     public static bool IsOfGrid(in SolidBox box, PieceGrid grid) => box.Kind == SolidKind.Piece && box.Structure.Value >> 32 == grid.Key;
 
-    /// <summary>The point of some boxes that a hand reaches for.</summary>
-    public static DoubleVector NearestOf(List<SolidBox> boxes, DoubleVector hand) => boxes.MinBy(box => box.SquareMetresTo(hand)).NearestTo(hand);
+    /// <summary>Where a hand reaches some boxes: just before the nearest point, which is often on the edge of a neighbour.</summary>
+    public static DoubleVector NearestOf(List<SolidBox> boxes, DoubleVector hand)
+    {
+        var nearest = boxes.MinBy(box => box.SquareMetresTo(hand)).NearestTo(hand);
+        return nearest + (hand - nearest).NormalizedOr(default) * TouchMetres;
+    }
 
     /// <summary>The spot, or the nearest one that can be built on, for a piece that is aimed at a place.</summary>
     /// <param name="solids">They have scenery.</param>

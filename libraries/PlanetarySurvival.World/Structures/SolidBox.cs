@@ -71,13 +71,12 @@ internal readonly struct SolidBox(
             (float)PlayerSize.RadiusMetres - PlayMetres, 0, out _, out _, out _);
     }
 
-    /// <summary>The point just inside the box that is nearest to a place.</summary>
+    /// <summary>The point of the box that is nearest to a place.</summary>
     public DoubleVector NearestTo(DoubleVector place)
     {
-        var own = Axes.In(FloatVector.From(place - Centre));
-        return Centre + Axes.Out(new FloatVector(Clamp(own.X, Shape.HalfX), Clamp(own.Y, Shape.HalfY), Clamp(own.Z, Shape.HalfZ))).ToDouble();
-
-        static float Clamp(float at, float half) => Math.Clamp(at, -Math.Max(half - PlayMetres, 0), Math.Max(half - PlayMetres, 0));
+        var (own, half) = (Axes.In(FloatVector.From(place - Centre)), Shape.Half);
+        var nearest = new FloatVector(Math.Clamp(own.X, -half.X, half.X), Math.Clamp(own.Y, -half.Y, half.Y), Math.Clamp(own.Z, -half.Z, half.Z));
+        return Centre + Axes.Out(nearest).ToDouble();
     }
 
     /// <summary>Whether no axis separates two boxes by more than a margin, which may be negative.</summary>

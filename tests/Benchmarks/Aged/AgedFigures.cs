@@ -17,7 +17,7 @@ namespace PlanetarySurvival.Benchmarks.Aged;
 /// <summary>Login, tick, polls and failover of two game servers in an <see cref="AgedWorld"/>, beside one of a tenth its size.</summary>
 internal static class AgedFigures
 {
-    private const int Bots = 20;
+    public const int Bots = 20;
     private const int Logins = 21;
     private const int Kills = 15;
     private const double RatioMax = 1.5;
@@ -90,11 +90,11 @@ internal static class AgedFigures
     }
 
     /// <summary>Of any player, among the gaps between applied inputs that overlap a failover.</summary>
-    private static TimeSpan LongestPause(CrowdReport report, DateTimeOffset from, TimeSpan length) => TimeSpan.FromMilliseconds(
+    public static TimeSpan LongestPause(CrowdReport report, DateTimeOffset from, TimeSpan length) => TimeSpan.FromMilliseconds(
         report.LongestGaps.Where(gap => gap.From < from + length && gap.From.AddMilliseconds(gap.Milliseconds) > from)
             .Max(gap => gap.Milliseconds));
 
-    private static async Task UntilCalmAsync(RunningMesh mesh, int seconds)
+    public static async Task UntilCalmAsync(RunningMesh mesh, int seconds)
     {
         if (!await mesh.UntilPlayingAsync(Bots, Patience))
             throw new TimeoutException("The bots do not all play.");

@@ -26,6 +26,10 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     [Trait("Tier", "2")]
     public void A_rolling_update_that_replaces_a_component_doubles_nothing() => Run(Gifts.Simulator());
 
+    [Fact]
+    [Trait("Tier", "2")]
+    public void Materials_add_up_among_builders_and_woodcutters_on_a_border() => Run(Settlers.Simulator());
+
     public static TheoryData<string> Scenes => [.. CookbookScenes.Names];
 
     // Only two to four seeds in ten meet all goals of three scenes, so they need more of them.

@@ -21,6 +21,8 @@ internal sealed class Extra
         Id = id;
         var ticket = new Ticket(id, 1, DateTimeOffset.MaxValue, default, default, false, server.Name, "extra");
         server.Simulation.ClientConnected(Connection, ticket, ConnectReason.Join);
+        if (game?.Content.HasScenery == true)
+            server.Simulation.ClientMessage(Connection, _buffer.AsSpan(0, new ExtensionList(false, ProtocolExtensions.Scenery).Write(_buffer)));
         if (game is not null)
             server.Simulation.ClientMessage(Connection, _buffer.AsSpan(0, new GameHello(game.Name).Write(_buffer)));
     }

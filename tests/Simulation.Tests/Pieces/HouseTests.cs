@@ -50,6 +50,7 @@ public sealed class HouseTests : IDisposable
         Place("floor", floor + new Vector3(0, 3, 0.5f));
         Place("foundation", floor + new Vector3(0, 0, -3));
         WalkTo(floor + new Vector3(1.4f, 0, -4));
+        Place("foundation", floor + new Vector3(0, 0, -6.5f));
         var stairs = Place("stairs", floor + new Vector3(0, 0, -3.9f), from: floor + new Vector3(0, 1.6f, -6));
         Assert.InRange(Vector3.Distance(stairs, floor - 4 * Vector3.UnitZ), 0, 0.01);
 
@@ -78,7 +79,7 @@ public sealed class HouseTests : IDisposable
         var trees = _shown.Values.SelectMany(batch => batch.Instances.ToArray().Select(
             tree => (tree.Id, Foot: batch.Origin.RelativeTo(Client.Origin) + tree.Placement.Position))).ToList();
         var (id, foot) = trees.MinBy(tree => Vector3.Distance(tree.Foot, Client.Feet));
-        Assert.InRange(trees.Max(tree => Vector3.Distance(tree.Foot, Client.Feet)), 150, 230);
+        Assert.InRange(trees.Max(tree => Vector3.Distance(tree.Foot, Client.Feet)), 170, 250);
 
         WalkTo(foot, until: 2);
         var corrections = Client.Statistics.Corrections;

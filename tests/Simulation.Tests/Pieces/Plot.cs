@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Tests.Rules;
@@ -29,7 +28,7 @@ internal sealed class Plot
         Rig = new GameRig(game, stored?.Invoke(game), options: options, populates: true);
     }
 
-    public static GameContent Content { get; } = GameDefinition.Of<Survival>().Content;
+    public static GameContent Content => Town.Content;
 
     public static PieceGrid Grid { get; } = new(At(1, 1, FloorMetres), yaw: 0);
 

@@ -35,6 +35,7 @@ internal sealed class GameRig
     private readonly Guid[] _incarnations = [new(1, 0, 0, new byte[8]), new(2, 0, 0, new byte[8])];
     private readonly RegionId[] _regions;
     private readonly EntityRecord[] _stored;
+    private readonly ChunkEdits[] _chunks;
     private readonly Dictionary<PlayerId, PlayerLoad> _rows = [];
     private readonly Dictionary<ulong, EntitySave> _savedEntities = [];
     private readonly Host _replica;
@@ -42,10 +43,11 @@ internal sealed class GameRig
 
     public GameRig(
         GameDefinition? game, IEnumerable<EntityRecord>? stored = null, WorldPosition[]? places = null, SimulationOptions? options = null,
-        bool populates = false)
+        bool populates = false, ChunkEdits[]? chunks = null)
     {
         Game = game;
         _stored = [.. stored ?? []];
+        _chunks = chunks ?? [];
         WorldPosition[] all = [Beside(1, 1), Beside(-1, 1), Beside(1, -1), Beside(-1, -1), .. places ?? [], .. _stored.Select(entity => entity.Body.Place)];
         _regions = [.. all.Select(place => RegionId.At(place, 0)).Distinct()];
         var planet = game?.CreatePlanet(Planet.Seed, Planet.RadiusMetres) ?? Planet;
@@ -296,7 +298,8 @@ internal sealed class GameRig
         protected override PlayerLoad Read(LoadPlayer request) =>
             rig._rows[request.Player] with { Connection = request.Connection, Session = request.Session };
 
-        protected override RegionLoad Read(LoadRegion request) => Load(request, rig._stored);
+        protected override RegionLoad Read(LoadRegion request) =>
+            Load(request, rig._stored) with { Chunks = [.. rig._chunks.Where(row => request.Region.Contains(row.Chunk.Origin))] };
 
         protected override Directives? Read(LoadDirectives request) => !rig.Polls ? null : new()
         {
