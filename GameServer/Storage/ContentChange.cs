@@ -19,6 +19,9 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
 
     private readonly Dictionary<ContentId, string> _names = game is null ? ContentId.NamesIn(content) : ContentId.NamesIn(game);
 
+    /// <summary>The plants that grow in the world; see <see cref="WorldPlants"/>.</summary>
+    public ulong Plants { get; init; }
+
     public IEnumerable<KeyValuePair<ContentId, string>> Added => _names.Where(entry => !recorded.ContainsKey(entry.Key));
 
     public IEnumerable<KeyValuePair<ContentId, string>> Removed => recorded.Where(entry => IsCompared(entry.Key) && !_names.ContainsKey(entry.Key));
@@ -39,19 +42,29 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
     public static async Task<ContentChange> ReadAsync(
         NpgsqlConnection connection, GameContent content, CancellationToken cancellation, GameDefinition? game = null)
     {
+        var plants = await WorldPlants.ReadAsync(connection, cancellation);
         var recorded = new Dictionary<ContentId, string>();
         await using var command = connection.Command(WorldSettingsSql.Content);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         while (await row.ReadAsync(cancellation))
             recorded.Add(new ContentId(row.GetString(0), row.GetInt32(1)), row.GetString(2));
-        return new ContentChange(content, recorded, game);
+        return new ContentChange(content, recorded, game) { Plants = plants };
     }
 
-    /// <summary>Names each recorded entry that has another name or number now, and each new name that must not be stored.</summary>
+    /// <summary>
+    /// Names each recorded entry that has another name or number now, each new name that must not be stored, and each missing plant.
+    /// </summary>
     public IEnumerable<string> Conflicts()
     {
         foreach (var flaw in FlawsOfNewNames)
             yield return flaw;
+
+        // Even a build that has run before: its players would walk through the plants, and build where they stand.
+        foreach (var number in Enumerable.Range(0, 64).Where(number => WorldPlants.Contains(Plants & ~content.AllPlants, number)))
+        {
+            yield return $"The world grows {Describe(ContentId.Plant(number))}, which is missing from {Source}. " +
+                "A plant that grows cannot be removed.";
+        }
 
         var byName = _names.ToLookup(entry => (entry.Key.Kind, entry.Value), entry => entry.Key);
         foreach (var (id, name) in recorded.Where(entry => !entry.Key.IsMember))
@@ -99,8 +112,6 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         var used = await new ContentUsage(database, content).ScanAsync(readsBags, readsMail, cancellation);
         return [.. used.Where(id => IsCompared(id) && !_names.ContainsKey(id)).OrderBy(id => (id.Kind, id.Number))
             .Select(id => $"The world still uses {Describe(id)}, which is missing from {Source}.")];
-
-        string Describe(ContentId id) => recorded.TryGetValue(id, out var name) ? $"{id} '{name}'" : id.ToString();
     }
 
     /// <summary>Names the recorded enum members whose stored values would take on another meaning.</summary>
@@ -125,6 +136,8 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
 
     private static string Hash(IEnumerable<KeyValuePair<ContentId, string>> names) => Convert.ToHexString(SHA256.HashData(
         Encoding.UTF8.GetBytes(string.Join('\n', names.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
+
+    private string Describe(ContentId id) => recorded.TryGetValue(id, out var name) ? $"{id} '{name}'" : id.ToString();
 
     private bool IsCompared(ContentId id) => id.IsInFile || game is not null;
 }

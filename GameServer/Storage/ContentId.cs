@@ -14,6 +14,8 @@ internal readonly record struct ContentId(string Kind, int Number)
 
     public static ContentId Technology(int number) => new("technology", number);
 
+    public static ContentId Plant(int number) => new("plant", number);
+
     public static ContentId EntityType(int number) => new("entity type", number);
 
     public static ContentId Message(int number) => new("message", number);

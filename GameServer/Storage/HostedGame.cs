@@ -1,5 +1,6 @@
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
@@ -9,6 +10,8 @@ internal sealed class HostedGame(GameDefinition? definition)
 {
     private volatile bool _isActive;
     private bool _isApplied;
+    private ulong _plants;
+    private ulong _appliedPlants;
 
     public GameDefinition? Definition => definition;
 
@@ -22,10 +25,28 @@ internal sealed class HostedGame(GameDefinition? definition)
         set => _isActive = value;
     }
 
-    /// <summary>Tells the simulation of an activation. Called by the tick thread.</summary>
+    /// <summary>The game's plants that grow in the world; see <see cref="WorldPlants"/>.</summary>
+    public ulong Plants => Volatile.Read(ref _plants);
+
+    /// <summary>The game's plants that wait for <c>ops game plants</c>.</summary>
+    public ulong WaitingPlants => (definition?.Content.AllPlants ?? 0) & ~Plants;
+
+    /// <summary>Takes in the world's plants. The first call precedes <see cref="IsActive"/>, so that no tick lacks them.</summary>
+    public void AddPlants(ulong kinds) => Interlocked.Or(ref _plants, kinds & WaitingPlants);
+
+    /// <summary>Tells the simulation of an activation and of new plants. Called by the tick thread.</summary>
     public void DrainInto(Simulation.Simulation simulation)
     {
-        if (_isApplied || !_isActive)
+        if (!_isActive)
+            return;
+
+        if (Plants is var plants && plants != _appliedPlants)
+        {
+            _appliedPlants = plants;
+            simulation.Plant(plants);
+        }
+
+        if (_isApplied)
             return;
 
         _isApplied = true;

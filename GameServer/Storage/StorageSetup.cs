@@ -28,6 +28,7 @@ internal static partial class StorageSetup
         builder.Services.AddSingleton(services => NewWorldCheck(services, services.GetRequiredService<ServerIdentity>()));
         builder.Services.AddSingleton<IWorldCheck>(services => services.GetRequiredService<WorldCheck>());
         builder.Services.AddHostedService<ActivationWatch>();
+        builder.Services.AddHostedService<PlantWatch>();
         builder.Services.AddHostedService<GivenUpComponents>();
 
         builder.Services.AddSingleton<IStorageTrial, StorageTrial>();

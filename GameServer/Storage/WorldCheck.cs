@@ -49,6 +49,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
             await ReadComponentsAsync(WorldSettingsSql.EarlierComponents, cancellation),
             await ReadComponentsAsync(WorldSettingsSql.GivenUpComponents, cancellation),
             HasLiteralNames: hasCanonicalNames is not true);
+        Game.AddPlants(await database.RunSerializableAsync(WorldPlants.ReadAsync, cancellation));
         Game.IsActive = isActive;
         foreach (var warning in world.Builds?.Changes ?? [])
             Warn?.Invoke(warning);
@@ -109,7 +110,11 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         if (world.Settings is null && !planet.IsStandard)
             await StoredPlanet.RecordAsync(connection, planet, cancellation);
         if (world is { Settings: null, Game: { } game })
+        {
             await RunAsync(connection, WorldSettingsSql.Activate, [game], cancellation);
+            await WorldPlants.AddAsync(connection, Game.Definition!.Content.AllPlants, cancellation);
+        }
+
         await RunAsync(connection, WorldSettingsSql.AdoptCanonicalNames, [], cancellation);
         if (world.Builds is { } builds)
         {
@@ -136,7 +141,13 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
 
         var game = Game.Definition;
         var conflict = game is null ? null : (await ContentChange.ReadAsync(connection, game.Content, cancellation, game)).Conflicts().FirstOrDefault();
-        await RunAsync(connection, WorldSettingsSql.SaveServerGame, [server.Name, server.Incarnation, Text(game?.Name), Text(conflict)], cancellation);
+        var plants = game?.Content.Plants ?? [];
+        object[] columns =
+        [
+            server.Name, server.Incarnation, Text(game?.Name), Text(conflict),
+            plants.Select(kind => (int)kind.Number).ToArray(), plants.Select(kind => kind.Name).ToArray(),
+        ];
+        await RunAsync(connection, WorldSettingsSql.SaveServerGame, columns, cancellation);
     }
 
     private async Task<StoredWorld> ReadAsync(NpgsqlConnection connection, CancellationToken cancellation)

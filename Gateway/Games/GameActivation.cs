@@ -7,7 +7,8 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Gateway.Games;
 
 /// <summary>
-/// Activates a game in a world, which cannot be undone. Every server that the coordinators list must have said that it can run the game.
+/// Activates a game in a world and adds its plants. Neither can be undone, so every server that the coordinators list must have said that
+/// it can run the game, and that it knows the plants.
 /// </summary>
 internal sealed class GameActivation(NpgsqlDataSource database, MeshBoard mesh)
 {
@@ -39,6 +40,31 @@ internal sealed class GameActivation(NpgsqlDataSource database, MeshBoard mesh)
             return null;
         }, cancellation);
 
+    /// <summary>Adds all plants that wait and returns their names, or returns why none is added.</summary>
+    public Task<(string[] Added, string? Refusal)> AddPlantsAsync(CancellationToken cancellation) =>
+        database.RunSerializableAsync<(string[], string?)>(async (connection, token) =>
+        {
+            var state = await ReadAsync(connection, token);
+            if (RefusalOfPlants(state) is { } refusal)
+                return ([], refusal);
+
+            var waiting = state.Plants.Where(plant => !plant.Grows).ToArray();
+            await WorldPlants.AddAsync(connection, waiting.Aggregate(0UL, (kinds, plant) => kinds | 1UL << plant.Number), token);
+            return (Array.ConvertAll(waiting, plant => plant.Name), null);
+        }, cancellation);
+
+    private static string? RefusalOfPlants(GameState state)
+    {
+        if (state.Game is null)
+            return "The world runs no game. Activate it first.";
+        if (Obstacles(state, state.Game) is { } obstacles)
+            return obstacles;
+
+        var missing = state.Plants.Where(plant => plant.MissingFrom.Count > 0)
+            .Select(plant => $"The plant '{plant.Name}' is missing from the build of {string.Join(", ", plant.MissingFrom)}.").ToArray();
+        return missing.Length == 0 ? null : $"{string.Join(' ', missing)} Finish the update first.";
+    }
+
     private static async Task<string?> ReadGameAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         if (!await SchemaStep.Game.IsAppliedAsync(connection, cancellation))
@@ -52,8 +78,12 @@ internal sealed class GameActivation(NpgsqlDataSource database, MeshBoard mesh)
     {
         if (game == state.Game)
             return null;
-        if (state.Game is not null)
-            return $"The world runs the game {state.Game}, and cannot change to another.";
+
+        return state.Game is null ? Obstacles(state, game) : $"The world runs the game {state.Game}, and cannot change to another.";
+    }
+
+    private static string? Obstacles(GameState state, string game)
+    {
         if (state.Servers.Count == 0)
             return "No game server is running.";
 
@@ -76,16 +106,24 @@ internal sealed class GameActivation(NpgsqlDataSource database, MeshBoard mesh)
                 rows[row.GetGuid(0)] = (row.IsDBNull(1) ? null : row.GetString(1), row.IsDBNull(2) ? null : row.GetString(2));
         }
 
-        var servers = mesh.Current.Servers.Where(server => server.State != ServerState.Dead)
+        var running = mesh.Current.Servers.Where(server => server.State != ServerState.Dead)
+            .Select(server => (server.Name, server.Incarnation)).ToArray();
+        var servers = running
             .Select(server => new ServerGame(server.Name, rows.TryGetValue(server.Incarnation, out var row), row.Game, row.Conflict));
-        return new GameState(game, [.. servers]);
+        return new GameState(game, [.. servers], await PlantCensus.ReadAsync(connection, running, cancellation));
     }
 }
 
 /// <summary>The reply of <c>/v1/admin/game</c>.</summary>
 /// <param name="Game">The game that the world runs; null if none.</param>
 /// <param name="Servers">The game servers that may be running.</param>
-internal sealed record GameState(string? Game, IReadOnlyList<ServerGame> Servers);
+/// <param name="Plants">The plants that grow, and those that wait for an operator.</param>
+internal sealed record GameState(string? Game, IReadOnlyList<ServerGame> Servers, IReadOnlyList<PlantState> Plants);
+
+/// <summary>The reply of <c>/v1/admin/game/plants</c>.</summary>
+/// <param name="Added">The plants that this request has added; empty if none was waiting.</param>
+/// <param name="Plants">All plants of the world.</param>
+internal sealed record PlantsReply(IReadOnlyList<string> Added, IReadOnlyList<PlantState> Plants);
 
 /// <summary>What one game server could run.</summary>
 /// <param name="Name">The server.</param>
@@ -100,5 +138,5 @@ internal sealed record ServerGame(string Name, bool HasStarted, string? Game, st
 internal sealed record GameReply(
     string? Game, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<ContentReply>? Content = null);
 
-/// <summary>An item, structure, recipe, technology, entity type, component or action, a field of one, or a member of an enum.</summary>
+/// <summary>An entry of the content, an entity type, component or action, a field of one, or a member of an enum.</summary>
 internal sealed record ContentReply(string Kind, int Number, string Name);

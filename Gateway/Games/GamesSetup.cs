@@ -5,7 +5,7 @@ using PlanetarySurvival.Gateway.Operators;
 
 namespace PlanetarySurvival.Gateway.Games;
 
-/// <summary>The routes that show and activate a game.</summary>
+/// <summary>The routes that show and activate a game, and add its plants.</summary>
 internal static class GamesSetup
 {
     private const int NameLengthMax = 200;
@@ -25,6 +25,10 @@ internal static class GamesSetup
             .WithSummary("Activate a game")
             .WithDescription("It cannot be undone. 409: a game server could not run it.")
             .Accepts<ActivationRequest>("application/json").Produces<GameState>().ProducesProblem(StatusCodes.Status409Conflict);
+        game.MapPut("/plants", AddPlantsAsync).RequireAuthorization(AdmissionSetup.Admins)
+            .WithSummary("Let the game's plants grow")
+            .WithDescription("It cannot be undone. 409: the world runs no game, or a game server does not know a plant.")
+            .Produces<PlantsReply>().ProducesProblem(StatusCodes.Status409Conflict);
 
         app.MapGet("/v1/game", (GameActivation activation, CancellationToken token, bool content = false) =>
                 activation.DescribeAsync(content, token))
@@ -48,6 +52,17 @@ internal static class GamesSetup
         return await activation.ActivateAsync(game, cancellation) is { } refusal
             ? Problems.Of(StatusCodes.Status409Conflict, refusal)
             : Results.Json(await activation.ReadAsync(cancellation));
+    }
+
+    private static async Task<IResult> AddPlantsAsync(
+        ClaimsPrincipal user, GameActivation activation, AuditLog audit, CancellationToken cancellation)
+    {
+        var waiting = (await activation.ReadAsync(cancellation)).Plants.Where(plant => !plant.Grows).Select(plant => plant.Name);
+        await audit.NoteAsync(user, "add plants", string.Join(", ", waiting), cancellation);
+        var (added, refusal) = await activation.AddPlantsAsync(cancellation);
+        return refusal is not null
+            ? Problems.Of(StatusCodes.Status409Conflict, refusal)
+            : Results.Json(new PlantsReply(added, (await activation.ReadAsync(cancellation)).Plants));
     }
 
     private static bool IsName(string text) => text.Trim() is { Length: > 0 and <= NameLengthMax } name && !name.Any(char.IsControl);

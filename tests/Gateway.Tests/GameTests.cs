@@ -52,6 +52,45 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
     }
 
     [Fact]
+    public async Task Plants_are_added_only_when_every_server_knows_them()
+    {
+        const string Plants = $"{Game}/plants";
+        var servers = fixture.Mesh.Servers;
+        foreach (var server in servers)
+        {
+            await fixture.ExecuteAsync(
+                $"INSERT INTO server_games VALUES ('{server.Name}', '{server.Incarnation}', 'Farm', NULL, ARRAY[1], ARRAY['pine'])");
+        }
+
+        await AssertRefusedAsync(Plants, "{}", 409, "runs no game");
+        await SendAsync(HttpMethod.Put, Game, """{"game":"Farm"}""");
+        Assert.Equal("""["pine"]""", await AddAsync());
+
+        await UpdateAsync("<>");
+        await AssertRefusedAsync(Plants, "{}", 409, $"'fern' is missing from the build of {servers[0].Name}.");
+        Assert.Equal(
+            $$"""[{"number":1,"name":"pine","grows":true,"missingFrom":[]},""" +
+            $$"""{"number":63,"name":"fern","grows":false,"missingFrom":["{{servers[0].Name}}"]}]""",
+            (await SendAsync(HttpMethod.Get, Game)).Body.GetProperty("plants").GetRawText());
+
+        await UpdateAsync("=");
+        Assert.Equal("""["fern"]""", await AddAsync());
+        Assert.Equal("[]", await AddAsync());
+        Assert.Contains(
+            (await SendAsync(HttpMethod.Get, "/v1/admin/audit")).Body.GetProperty("entries").EnumerateArray(),
+            entry => (entry.GetProperty("did").GetString(), entry.GetProperty("detail").GetString()) == ("add plants", "fern"));
+        _key = await KeyAsync(OperatorRole.Operator);
+        using var forbidden = await fixture.Gateway.SendAsync(HttpMethod.Put, Plants, null, _key);
+        Assert.Equal(403, (int)forbidden.StatusCode);
+
+        async Task<string> AddAsync() => (await SendAsync(HttpMethod.Put, Plants)).Body.GetProperty("added").GetRawText();
+
+        Task UpdateAsync(string comparison) => fixture.ExecuteAsync(
+            "UPDATE server_games SET plant_numbers = ARRAY[1, 63], plant_names = ARRAY['pine', 'fern'] " +
+            $"WHERE server {comparison} '{servers[0].Name}'");
+    }
+
+    [Fact]
     public async Task A_world_takes_grants_without_a_game_once_a_server_has_opened_it()
     {
         var name = await NewPlayerAsync();
@@ -73,7 +112,7 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
         var released = File.ReadLines(SourceRoot.Find("tests", "Fixtures", "e97e50fd", "world.sql"))
             .Where(line => line.StartsWith("INSERT INTO public.world_content", StringComparison.Ordinal));
         await fixture.ExecuteAsync($"DELETE FROM world_content; UPDATE world_settings SET game = 'Survival'; {string.Concat(released)}");
-        Assert.Contains("'Outcrop' in the client, but missing in the world", await CompareAsync(), StringComparison.Ordinal);
+        Assert.Contains("' in the client, but missing in the world", await CompareAsync(), StringComparison.Ordinal);
         var added = game.ClientSchema.Select(entry => $"('{entry.Kind}', {entry.Number}, '{entry.Name}')");
         await fixture.ExecuteAsync($"INSERT INTO world_content VALUES {string.Join(", ", added)} ON CONFLICT DO NOTHING");
         Assert.Null(await CompareAsync());

@@ -27,6 +27,9 @@ public sealed record SchemaStep(string Program, int Number)
     /// <summary><c>planet_parts</c> and <c>posts</c>.</summary>
     public static readonly SchemaStep Planets = new("GameServer", 25);
 
+    /// <summary><c>world_settings.plants</c>, and the plants in <c>server_games</c>.</summary>
+    public static readonly SchemaStep Plants = new("GameServer", 26);
+
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

@@ -26,6 +26,14 @@ public static class WorldSettingsSql
 
     public const string Activate = "UPDATE world_settings SET game = coalesce(game, $1)";
 
+    public const string Plants = "SELECT coalesce(plants, 0) FROM world_settings";
+
+    public const string SetPlants = "UPDATE world_settings SET plants = $1";
+
+    public const string PlantNames = "SELECT number, name FROM world_content WHERE kind = 'plant'";
+
+    public const string ServerPlants = "SELECT incarnation, plant_numbers, plant_names FROM server_games WHERE plant_numbers IS NOT NULL";
+
     public const string HasPlayed = "SELECT EXISTS (SELECT 1 FROM players) OR EXISTS (SELECT 1 FROM region_journals)";
 
     public const string HasCanonicalNames = "SELECT has_canonical_names FROM world_settings";
@@ -45,8 +53,9 @@ public static class WorldSettingsSql
 
     public const string SaveServerGame =
         """
-        INSERT INTO server_games (server, incarnation, game, conflict) VALUES ($1, $2, $3, $4)
-        ON CONFLICT (server) DO UPDATE SET incarnation = excluded.incarnation, game = excluded.game, conflict = excluded.conflict
+        INSERT INTO server_games (server, incarnation, game, conflict, plant_numbers, plant_names) VALUES ($1, $2, $3, $4, $5, $6)
+        ON CONFLICT (server) DO UPDATE SET incarnation = excluded.incarnation, game = excluded.game, conflict = excluded.conflict,
+            plant_numbers = excluded.plant_numbers, plant_names = excluded.plant_names
         """;
 
     public const string TableExists = "SELECT 1 FROM schema_migration WHERE program = 'GameServer' AND number = 9";

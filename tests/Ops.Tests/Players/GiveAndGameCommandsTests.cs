@@ -45,6 +45,24 @@ public sealed class GiveAndGameCommandsTests
     }
 
     [Theory]
+    [InlineData("show", "GET /v1/admin/game ", "The world runs the game Farm.")]
+    [InlineData("plants", "PUT /v1/admin/game/plants ", "Added pine. Players see the new plants within seconds.")]
+    public async Task Game_lists_the_plants_that_grow_and_those_that_wait(string command, string asked, string said)
+    {
+        await using var gateway = CannedServer.Json("""
+            {"game":"Farm","servers":[],"added":["pine"],"plants":[
+              {"name":"pine","grows":true,"missingFrom":[]},{"name":"[fern]","grows":false,"missingFrom":["b"]}]}
+            """);
+
+        var run = await OpsRun.OfProgramAsync(["game", command, "--gateway", gateway.Address]);
+
+        Assert.Equal(
+            [said, "Plants that grow: pine.", "Plants that wait for 'ops game plants': [fern] (not yet on b)."],
+            run.Output.Trim().ReplaceLineEndings("\n").Split('\n'));
+        Assert.StartsWith(asked, gateway.Asked, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("must be 1 to 1000000 units and an item", "give", "Ben", "brick")]
     [InlineData("must be 1 to 1000000 units and an item", "give", "Ben", "-1", "brick")]
     [InlineData("--key must consist of", "give", "Ben", "1", "brick", "--key", "../ban")]
