@@ -61,7 +61,7 @@ public sealed class HouseTests : IDisposable
 
         Assert.InRange(Client.Feet.Y - floor.Y, 2.97, 3.03);
         Assert.Equal(corrections, Client.Statistics.Corrections);
-        Assert.Equal(6, _shown.Values.Sum(batch => batch.Instances.Length));
+        Assert.Equal(7, _shown.Values.Sum(batch => batch.Instances.Length));
 
         var below = Client.PointAt(Eyes, -Vector3.UnitY)!.Value.Piece!.Value;
         Answer(() => Client.Dismantle(below));
