@@ -2,6 +2,8 @@ using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Client.Sessions;
+using PlanetarySurvival.Client.Snapshots;
+using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
@@ -16,6 +18,11 @@ public sealed partial class GameClient
     internal InputRing Inputs => _inputs;
 
     internal KnownComponents Components => _components;
+
+    internal Surroundings Surroundings => _surroundings;
+
+    /// <summary>The newest state of each body that the primary's snapshots show, and the listed structures.</summary>
+    internal BodyState[] HeardBodies() => [.. _session.Primary!.World.Bodies, .. _surroundings.Listed.All.Select(listed => listed.Body)];
 
     /// <summary>Queues an action that is already encoded, as <see cref="Dig"/> and the other action methods do.</summary>
     internal uint Perform(in PlayerAction action, byte[]? tail) => Act(ActionWish.Of(action, tail));

@@ -89,6 +89,9 @@ public sealed partial class GameClient
                 if (connection == _session.Primary)
                     OnComponents(message);
                 break;
+            case MessageKind.StructureUpdates when StructureUpdates.TryRead(message, out var number, out var entries):
+                OnStructures(connection, number, entries);
+                break;
             case MessageKind.TradeOffer when TradeOffer.TryRead(message, out var offer):
                 if (connection == _session.Primary && _offers.Count < OffersMax)
                     _offers.Enqueue(offer);
@@ -209,11 +212,12 @@ public sealed partial class GameClient
 
     private void Hear(uint tick, SeenWorld world)
     {
-        var isBuilt = _surroundings.Hear(world, _playback.Arrived(tick, Ticks(_clock.Now)));
+        var isBuilt = _surroundings.Hear(world, _playback.Arrived(tick, Ticks(_clock.Now)), PrimaryListsStructures);
 
         if (_clock.Now >= _sweepAt)
         {
             _sweepAt = _clock.Now + SweepInterval;
+            ForgetUnlistedStructures();
             isBuilt |= _surroundings.KeepOnly(world.Avatars, world.Bodies);
             ForgetComponentsOutOfView();
         }
@@ -314,6 +318,7 @@ public sealed partial class GameClient
     private void Send(in QuantisedPose pose)
     {
         SayHello();
+        TellStructures();
         _report.Send(_clock.Now);
         if (_session.Primary is { Connected: true } primary && State != ClientState.Leaving)
             _sender.Send(primary, pose);

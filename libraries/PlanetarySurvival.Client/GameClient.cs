@@ -208,8 +208,8 @@ public sealed partial class GameClient : IDisposable
     public ReadOnlySpan<AvatarView> Crowd => _surroundings.FarAvatars;
 
     /// <summary>
-    /// The nearby item drops, structures and entities of the game, interpolated like <see cref="Others"/>. Updated by <see cref="Frame"/> and valid until its
-    /// next call.
+    /// The nearby item drops, structures and entities of the game, interpolated like <see cref="Others"/>. It has all structures in range,
+    /// which can be thousands. Updated by <see cref="Frame"/> and valid until its next call.
     /// </summary>
     public ReadOnlySpan<BodyView> Bodies => _surroundings.Bodies;
 
@@ -270,6 +270,7 @@ public sealed partial class GameClient : IDisposable
             _acknowledged.Forget();
         _teleportCount = null;
         _components.Clear();
+        ForgetListedStructures();
         _names.Restart();
         _worldGame.Restart();
         _chat.Restart();

@@ -81,10 +81,11 @@ public sealed partial class Simulation
         Paging = new TerrainPaging(context, regions, terrain, players, _copies, _feeds, _ghosts, terrainOptions);
         var updates = new TerrainUpdates(context, regions, terrain, players, _copies, _feeds);
         _generation = new TerrainStage(context, regions, terrain, terrainOptions);
-        _snapshots = new SnapshotStage(context, regions, players, _scene);
+        _snapshots = new SnapshotStage(context, regions, players, _scene, structures);
         players.Left += _ghosts.Keep;
         players.ClientMoved += TerrainUpdates.OnMoved;
         _sessions.On(MessageKind.GroundHeld, TerrainUpdates.OnHeld);
+        _sessions.On(MessageKind.StructuresHeld, _snapshots.OnStructuresHeld);
         _sessions.NamedGame += _snapshots.BeginComponents;
 
         // Replication and Ownership

@@ -105,7 +105,7 @@ internal static class Behaviours
         };
     }
 
-    private static ulong NearestBody(SimulatedPlayer player, Func<BodyState, bool> isMeant) => player.Primary!.World.Bodies.ToArray()
+    private static ulong NearestBody(SimulatedPlayer player, Func<BodyState, bool> isMeant) => player.Client.HeardBodies()
         .Where(isMeant).OrderBy(body => body.Place.DistanceMetres(player.Client.Position)).FirstOrDefault().Id.Value;
 
     private static Material Most(in Inventory inventory)

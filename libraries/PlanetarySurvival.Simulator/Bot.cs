@@ -56,7 +56,7 @@ public sealed class Bot
     public Entity? Nearest(string name)
     {
         var nearest = default(Entity?);
-        foreach (var body in _player.Primary!.World.Bodies)
+        foreach (var body in _player.Client.HeardBodies())
         {
             var place = Game.TypeOf(body.Type) is { Motion: EntityMotion.Walking } walker
                 ? Vertical.Above(body.Place, -walker.Shape.HalfY)

@@ -25,6 +25,9 @@ internal class Script(bool hasDisks, TerrainOptions terrain)
 
     public PlanningOptions Planning { get; init; } = new() { SettleFor = TimeSpan.FromMilliseconds(300) };
 
+    /// <summary>What new clients offer.</summary>
+    public ProtocolExtensions Extensions { get; set; }
+
     /// <summary>Whether the servers keep journals.</summary>
     public bool HasDisks => hasDisks;
 

@@ -214,7 +214,7 @@ internal class SimulatedPlayer : IClientObserver
         var options = new GameClientOptions
         {
             Game = Bot is null ? null : _mesh.Game!.Game,
-            Extensions = _mesh.Script is null && Id.Value % 3 != 0 ? ExtensionList.Known : ProtocolExtensions.None,
+            Extensions = _mesh.Script?.Extensions ?? (Id.Value % 3 != 0 ? ExtensionList.Known : ProtocolExtensions.None),
             BackOffMax = _mesh.Script is null ? usual.BackOffMax : soon,
             WelcomeMax = _mesh.Script is null ? usual.WelcomeMax : soon,
             SeesOthers = Role != Role.Settler,

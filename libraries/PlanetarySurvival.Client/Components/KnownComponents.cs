@@ -63,6 +63,14 @@ internal sealed class KnownComponents(GameDefinition? game)
         return Game is not null && reader.Complete;
     }
 
+    /// <summary>Takes the state of a listed structure.</summary>
+    public void TakeStructure(in ComponentUpdate state)
+    {
+        Toggled.Clear();
+        if (Game is not null)
+            Take(state, own: default);
+    }
+
     /// <summary>Forgets the entities that were out of view at this call and the previous one. Components can arrive before their entity.</summary>
     public void Sweep(Func<EntityId, bool> isInView)
     {

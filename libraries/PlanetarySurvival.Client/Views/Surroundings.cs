@@ -6,6 +6,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Client.Views;
@@ -18,6 +19,10 @@ internal sealed class Surroundings(KnownComponents components)
     private BodyView[] _bodyViews = new BodyView[16];
     private int _bodyCount;
     private Func<BodyId, bool>? _isInSight;
+    private GameContent? _content;
+
+    /// <summary>What the views of the listed structures were made for. They are the first of <see cref="Bodies"/>.</summary>
+    private (uint Version, WorldPosition Origin, int Count) _listedViews;
 
     /// <summary>As they were placed last.</summary>
     public ReadOnlySpan<AvatarView> Avatars => _players.Exact;
@@ -31,8 +36,17 @@ internal sealed class Surroundings(KnownComponents components)
     /// <summary>Those of the bodies that the player runs into.</summary>
     public SolidStructures Structures { get; } = new();
 
+    /// <summary>The structures that came outside the snapshots. Call <see cref="FollowListed"/> after changing them.</summary>
+    public ListedStructures Listed { get; } = new(components);
+
     /// <summary>Takes in what the last snapshot said. True if that changes what is in the player's way.</summary>
-    public bool Hear(SeenWorld world, double time)
+    /// <param name="world">The primary's.</param>
+    /// <param name="time">Of the snapshot.</param>
+    /// <param name="listsStructures">
+    /// Whether the server has accepted that extension. The structures of its first snapshots then lose their slots before they are listed,
+    /// so they stay until the next sweep.
+    /// </param>
+    public bool Hear(SeenWorld world, double time, bool listsStructures = false)
     {
         foreach (ref readonly var avatar in world.AvatarsMoved)
             Hear(avatar, time);
@@ -43,11 +57,40 @@ internal sealed class Surroundings(KnownComponents components)
         foreach (var player in world.Far.Gone)
             _players.Forget(player, isFar: true);
 
-        var isBuilt = false;
+        var isBuilt = FollowListed();
         foreach (ref readonly var body in world.BodiesMoved)
             isBuilt |= Hear(body, time);
         foreach (var body in world.BodiesGone)
-            isBuilt |= Forget(body);
+        {
+            if (!listsStructures || Listed.Contains(body) || Find(body) is not { Item.IsStructure: true })
+                isBuilt |= Forget(body);
+        }
+
+        return isBuilt;
+    }
+
+    /// <summary>Makes the listed structures solid or not, as they and the content say. True if that changes what is in the way.</summary>
+    public bool FollowListed()
+    {
+        if (_content != components.Content)
+        {
+            _content = components.Content;
+            foreach (var listed in Listed.All)
+            {
+                Structures.Remove(listed.Body.Id);
+                Listed.Changed.Add(listed.Body.Id);
+            }
+        }
+
+        var isBuilt = false;
+        foreach (var id in Listed.Changed)
+        {
+            if (Listed.Contains(id))
+                _bodies.Forget(id);
+            isBuilt |= Toggle(id);
+        }
+
+        Listed.Changed.Clear();
         return isBuilt;
     }
 
@@ -66,17 +109,17 @@ internal sealed class Surroundings(KnownComponents components)
         return Stand(body);
     }
 
-    /// <summary>A structure has become passable or solid. True if that changes what is in the player's way.</summary>
+    /// <summary>A structure has come, gone, or become passable or solid. True if that changes what is in the player's way.</summary>
     public bool Toggle(BodyId structure) =>
-        components.IsPassable(structure) ? Structures.Remove(structure) : _bodies.Trails.TryGetValue(structure, out var known) && Stand(known.Traits);
+        !components.IsPassable(structure) && Find(structure) is { } body ? Stand(body) : Structures.Remove(structure);
 
     /// <summary>False for a player of the far tier.</summary>
-    public bool IsInView(EntityId id) => TrailOf(id) is not null;
+    public bool IsInView(EntityId id) => TrailOf(id) is not null || (!id.IsPlayer && Listed.Contains(new BodyId(id.Value)));
 
     /// <summary>The type of a body in view; null if the game gives it no components.</summary>
-    public EntityType? TypeOf(BodyId id, GameDefinition game) => !_bodies.Trails.TryGetValue(id, out var known) ? null
-        : known.Traits.Type == 0 ? game.StructureOf(known.Traits.Item.Number)
-        : game.TypeOf(known.Traits.Type);
+    public EntityType? TypeOf(BodyId id, GameDefinition game) => Find(id) is not { } body ? null
+        : body.Type == 0 ? game.StructureOf(body.Item.Number)
+        : game.TypeOf(body.Type);
 
     /// <summary>A player is out of sight, or gone.</summary>
     public void Forget(PlayerId player) => _players.Forget(player, isFar: false);
@@ -85,7 +128,7 @@ internal sealed class Surroundings(KnownComponents components)
     public bool Forget(BodyId body)
     {
         _bodies.Forget(body);
-        return Structures.Remove(body);
+        return !Listed.Contains(body) && Structures.Remove(body);
     }
 
     /// <summary>Forgets whom the acting server does not show: former servers may have. True if a structure was among that.</summary>
@@ -95,20 +138,24 @@ internal sealed class Surroundings(KnownComponents components)
         foreach (ref readonly var body in bodies)
             _bodies.Keep(body.Id);
         _bodies.ForgetOthers();
-        return Structures.KeepOnly(_isInSight ??= _bodies.Trails.ContainsKey);
+        return FollowListed() | Structures.KeepOnly(_isInSight ??= id => Listed.Contains(id) || _bodies.Trails.ContainsKey(id));
     }
 
     /// <summary>Places everyone and everything.</summary>
     public void Place(double moment, double passed, WorldPosition origin)
     {
         _players.Place(moment, passed, origin);
-        _bodyCount = 0;
-        if (_bodyViews.Length < _bodies.Trails.Count)
-            _bodyViews = new BodyView[2 * _bodies.Trails.Count];
+        if (_bodyViews.Length < Listed.All.Count + _bodies.Trails.Count)
+            Array.Resize(ref _bodyViews, 2 * (Listed.All.Count + _bodies.Trails.Count));
 
+        PlaceListed(origin);
         Span<Placement> parts = stackalloc Placement[1];
         foreach (var (id, (body, trail)) in _bodies.Trails)
         {
+            // A structure has a slot as well around a change between servers with and without the extension.
+            if (Listed.Contains(id))
+                continue;
+
             trail.Show(moment, passed, origin, parts, out _);
 
             // Snapshots encode every entity of the game as a box.
@@ -132,7 +179,7 @@ internal sealed class Surroundings(KnownComponents components)
             var best = (Id: target, Cosine: i == 0 && TrailOf(target) is not null ? 2f : -2f);
             foreach (ref readonly var avatar in Avatars)
                 Consider(avatar.Id, avatar.Head.Position, head, hand, ref best);
-            foreach (ref readonly var body in Bodies)
+            foreach (ref readonly var body in Bodies[_listedViews.Count..])
                 Consider(body.Id, body.Centre.Position, head, hand, ref best);
             if (best.Cosine < -1)
                 break;
@@ -149,6 +196,24 @@ internal sealed class Surroundings(KnownComponents components)
                 best = (id, cosine);
         }
     }
+
+    private void PlaceListed(WorldPosition origin)
+    {
+        _bodyCount = Listed.All.Count;
+        if (_listedViews == (Listed.Version, origin, _bodyCount))
+            return;
+
+        _listedViews = (Listed.Version, origin, _bodyCount);
+        var index = 0;
+        foreach (var (body, _, _, _) in Listed.All)
+        {
+            var rotation = new Quaternion(body.Rotation.X, body.Rotation.Y, body.Rotation.Z, body.Rotation.W);
+            var centre = new Placement(body.Place.RelativeTo(origin), rotation);
+            _bodyViews[index++] = new BodyView(body.Id, centre, body.Shape, body.Item, body.Owner) { ItemId = body.ItemId };
+        }
+    }
+
+    private BodyState? Find(BodyId id) => Listed.Find(id) ?? (_bodies.Trails.TryGetValue(id, out var known) ? known.Traits : null);
 
     private static float CosineTo(Vector3 place, in Placement from) =>
         Vector3.Dot(Vector3.Normalize(place - from.Position), Vector3.Transform(Vector3.UnitZ, from.Rotation));

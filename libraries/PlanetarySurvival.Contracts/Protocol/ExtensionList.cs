@@ -32,6 +32,9 @@ public enum ProtocolExtensions : uint
 
     /// <summary>The server sends <see cref="Protocol.ServerTime"/>.</summary>
     ServerTime = 64,
+
+    /// <summary>Structures take no slots in snapshots. The server sends them in <see cref="MessageKind.StructureUpdates"/>.</summary>
+    Structures = 256,
 }
 
 /// <summary>
@@ -45,6 +48,7 @@ public enum ProtocolExtensions : uint
 ///      0     1  Kind        9, or 26 for the answer
 ///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks; bit 3: far tier;
 ///                           bit 4: teleports; bit 5: two hands; bit 6: server time
+///                           bit 8: structures
 /// </code></remarks>
 public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Extensions)
 {
@@ -54,7 +58,8 @@ public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Ex
     /// <summary>All that this build knows.</summary>
     internal const ProtocolExtensions Known =
         ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks | ProtocolExtensions.FarTier |
-        ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands | ProtocolExtensions.ServerTime;
+        ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands | ProtocolExtensions.ServerTime |
+        ProtocolExtensions.Structures;
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)

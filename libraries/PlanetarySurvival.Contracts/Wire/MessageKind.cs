@@ -47,6 +47,9 @@ public enum MessageKind : byte
     /// <summary><see cref="Protocol.PlanetHello"/>, reliable.</summary>
     PlanetHello = 13,
 
+    /// <summary>Reliable: the structures that the client has. Sent only with <see cref="ProtocolExtensions.Structures"/>.</summary>
+    StructuresHeld = 14,
+
     /// <summary><see cref="Snapshots.Snapshot"/>, unreliable.</summary>
     Snapshot = 16,
 
@@ -91,4 +94,7 @@ public enum MessageKind : byte
 
     /// <summary><see cref="Protocol.ServerTime"/>, reliable. Sent only with <see cref="ProtocolExtensions.ServerTime"/>.</summary>
     ServerTime = 30,
+
+    /// <summary>Reliable: structures that have appeared, changed or gone. Sent only after a <see cref="StructuresHeld"/>.</summary>
+    StructureUpdates = 32,
 }

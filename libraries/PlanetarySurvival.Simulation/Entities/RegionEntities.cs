@@ -96,6 +96,9 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>The structures that came or went, began or ceased to leave, or became passable or solid. The reader clears it.</summary>
     public List<BodyId> ChangedStructures { get; } = [];
 
+    /// <summary>The structures whose components have changed. The reader clears it.</summary>
+    public List<BodyId> ChangedComponents { get; } = [];
+
     /// <summary>How many structures stand outside the region.</summary>
     public int StrayCount { get; private set; }
 
@@ -303,6 +306,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         {
             if (_frozen[row].IsPassable != entity.IsPassable)
                 ChangedStructures.Add(id);
+            if (entity.Structure is not null && !_frozen[row].Components.Equals(entity.Components))
+                ChangedComponents.Add(id);
 
             FrozenChanged?.Invoke(row);
             _frozen[row] = entity;

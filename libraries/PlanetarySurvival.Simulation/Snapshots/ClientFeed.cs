@@ -25,6 +25,9 @@ internal sealed class ClientFeed
 
     /// <summary>What the client has been sent of components; null unless its hello named this server's game.</summary>
     public ComponentFeed? Components { get; set; }
+
+    /// <summary>What the client has been sent of structures; null until it lists those that it has.</summary>
+    public StructureFeed? Structures { get; set; }
 }
 
 internal static class ClientFeedPart

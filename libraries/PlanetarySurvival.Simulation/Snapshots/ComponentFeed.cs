@@ -15,7 +15,7 @@ internal sealed class ComponentFeed(uint sinceTick)
     private const int BytesPerMessage = 540;
 
     /// <summary>Nothing is queued for a client that has acknowledged no snapshot for so long: a full reliable queue would end its connection.</summary>
-    private const uint SilenceTicksMax = ProtocolLimits.TickRate;
+    public const uint SilenceTicksMax = ProtocolLimits.TickRate;
 
     private readonly StreamCredit _credit = new(share: 0.25f, burstSeconds: 0.25f);
     private readonly uint[] _sent = new uint[SnapshotLimits.SlotsMax];
@@ -120,6 +120,7 @@ internal sealed class ComponentFeed(uint sinceTick)
     private void Send(TickContext context, Client client, int length)
     {
         _credit.Spend(length);
+        client.Feed.Structures?.Yield(length);
         context.Output.CommitClient(client.Connection, length, Delivery.Reliable);
     }
 }

@@ -102,6 +102,7 @@ internal sealed class SnapshotBatch(TickContext context, Scene scene)
         KnowsGame = client.KnowsGame,
         IsInCrowd = client.Feed.IsInCrowd,
         HasFarTier = (client.Extensions & ProtocolExtensions.FarTier) > 0,
+        HasStructureFeed = (client.Extensions & ProtocolExtensions.Structures) > 0,
     };
 
     private record struct Entry(Player Player, SnapshotShare Share)

@@ -6,7 +6,8 @@ using PlanetarySurvival.Simulation.Visibility;
 namespace PlanetarySurvival.Simulation.Snapshots;
 
 /// <summary>Sends each client its snapshot: its own player exactly, and as much of the surroundings as its link allows.</summary>
-internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, PlayerRoster players, SceneCollector collector)
+internal sealed class SnapshotStage(
+    TickContext context, OwnedRegions regions, PlayerRoster players, SceneCollector collector, KnownStructures structures)
 {
     /// <summary>A tick or two may fall just outside a second.</summary>
     private const int TicksPerSecondMin = ProtocolLimits.TickRate - 3;
@@ -27,6 +28,14 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
 
     /// <summary>Each hello of a client begins a new feed.</summary>
     public void BeginComponents(Client client) => client.Feed.Components = new ComponentFeed(context.Tick);
+
+    public void OnStructuresHeld(Client client, ReadOnlySpan<byte> message)
+    {
+        Span<(StructureCell, StructureDigest)> cells = stackalloc (StructureCell, StructureDigest)[StructuresHeld.CellsMax];
+        if ((client.Extensions & ProtocolExtensions.Structures) > 0 &&
+            StructuresHeld.TryRead(message, out var number, cells, out var count))
+            (client.Feed.Structures ??= new StructureFeed(context, structures)).Restart(number, cells[..count]);
+    }
 
     public void Step(bool hasClients)
     {
@@ -73,6 +82,7 @@ internal sealed class SnapshotStage(TickContext context, OwnedRegions regions, P
         var ticks = client.Feed.View!.IsCalm ? Math.Max(share.Interval, Urgency.CalmTicks) : share.Interval;
         if (context.Game is not null && (context.Tick + client.Connection) % (SceneComponents.TicksPerUpdate * share.Interval) < ticks)
             client.Feed.Components?.Step(context, player, _scene, collector.Components);
+        client.Feed.Structures?.Step(player);
         if (share.IsLinkLimited && (client.Feed.View!.IsStretched || share.Interval > IntervalOf(client)))
             client.Feed.LimitedTicks += (uint)ticks;
         if (context.Tick >= client.Feed.StatusTick && (client.Extensions & ProtocolExtensions.ServerStatus) > 0)

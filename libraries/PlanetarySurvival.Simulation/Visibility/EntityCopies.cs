@@ -29,6 +29,9 @@ internal sealed class EntityCopies(TickContext context, OwnedRegions regions, Vi
     /// <summary>The structures that came, went, or became passable or solid. The reader clears it.</summary>
     public List<BodyId> ChangedStructures { get; } = [];
 
+    /// <summary>The structures whose components may have changed. The reader clears it.</summary>
+    public List<BodyId> ChangedComponents { get; } = [];
+
     /// <summary>The number of copies at the start of <see cref="InVicinity"/> that the <see cref="Scene"/> keeps.</summary>
     public int KeptCount { get; set; }
 
@@ -160,6 +163,8 @@ internal sealed class EntityCopies(TickContext context, OwnedRegions regions, Vi
 
         if (entity.Structure is not null && copy?.Entity.IsPassable != entity.IsPassable)
             ChangedStructures.Add(entity.Body.Id);
+        if (entity.Structure is not null && copy?.Entity.Components.Equals(entity.Components) != true)
+            ChangedComponents.Add(entity.Body.Id);
         if (copy is null)
             _copies.Add(entity.Body.Id, copy = new EntityCopy());
         if (copy.Region != region)

@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Runtime.InteropServices;
+using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.World.Content;
@@ -19,12 +20,14 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
     private readonly List<(RegionEntities Entities, bool IsLoading)> _regions = [];
     private readonly List<BodyId> _staleSolids = [];
 
-    private readonly StructureGrid _grid = new();
     private GameContent? _content;
     private uint _round;
 
     /// <summary>By id, as of the last <see cref="Update"/>.</summary>
     public Dictionary<BodyId, KnownStructure> All { get; } = [];
+
+    /// <summary>The same by place.</summary>
+    public StructureGrid Grid { get; } = new();
 
     /// <summary>The structures that came, went or changed their holder, until the caller clears it.</summary>
     public List<KnownStructure> Changed { get; } = [];
@@ -48,7 +51,7 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
     }
 
     /// <summary>The structures whose centres are within a distance of a place, as of the last <see cref="Update"/>.</summary>
-    public List<KnownStructure> Near(WorldPosition place, double metres) => _grid.Near(place, metres);
+    public List<KnownStructure> Near(WorldPosition place, double metres) => Grid.Near(place, metres);
 
     /// <summary>The newest state of a structure; null if it is gone.</summary>
     public EntityRecord? Current(BodyId id)
@@ -61,8 +64,19 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
             : known.Entity;
     }
 
+    /// <summary>What clients are sent of one of <see cref="All"/>.</summary>
+    public StructureListing ListingOf(KnownStructure known)
+    {
+        var listing = known.Listing ??= new StructureListing();
+        if (!listing.IsOf(known.Version, context.Game))
+            listing.Encode(Current(known.Id)!.Value, known.Version, context.Game);
+        return listing;
+    }
+
     /// <summary>Whether this server knows the structures around a place, as far as they are near one of its regions.</summary>
-    public bool IsKnown(WorldPosition place, OwnedRegion own) => copies.IsComplete(place, own.Id);
+    public bool IsKnown(WorldPosition place, OwnedRegion own) => IsKnown(place, own.Id);
+
+    public bool IsKnown(WorldPosition place, RegionId own) => copies.IsComplete(place, own);
 
     /// <summary>Takes note of the structures that came or went.</summary>
     public void Update()
@@ -83,6 +97,7 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
             }
 
             region.Entities.ChangedStructures.Clear();
+            NoteComponents(region.Entities.ChangedComponents);
         }
 
         foreach (var id in copies.ChangedStructures)
@@ -92,6 +107,18 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
         }
 
         copies.ChangedStructures.Clear();
+        NoteComponents(copies.ChangedComponents);
+    }
+
+    private void NoteComponents(List<BodyId> changed)
+    {
+        foreach (var id in changed)
+        {
+            if (All.TryGetValue(id, out var known))
+                Grid.NoteChange(known);
+        }
+
+        changed.Clear();
     }
 
     // For the new structures only. Adding the present ones would rehash them for almost every region that opens, instead of doubling.
@@ -158,7 +185,7 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
             return;
 
         All.Remove(known.Id);
-        _grid.Remove(known);
+        Grid.Remove(known);
         NoteChange(known);
     }
 
@@ -189,16 +216,17 @@ internal sealed class KnownStructures(TickContext context, OwnedRegions regions,
         if (!All.TryGetValue(entity.Body.Id, out var known) || (known.Round != _round && (known.Holder != holder || known.Content != context.Content)))
         {
             if (known is not null)
-                _grid.Remove(known);
+                Grid.Remove(known);
 
             known = All[entity.Body.Id] = new KnownStructure(entity, holder, context.Content);
-            _grid.Add(known);
+            Grid.Add(known);
             NoteChange(known);
         }
         else if (known.Round != _round && known.IsPassable != entity.IsPassable)
         {
             known.IsPassable = entity.IsPassable;
             _staleSolids.Add(entity.Body.Id);
+            Grid.NoteChange(known);
         }
 
         known.Round = _round;
@@ -252,6 +280,8 @@ internal sealed class KnownStructure(in EntityRecord entity, OwnedRegion? holder
 
     public WorldPosition Place { get; } = entity.Body.Place;
 
+    public StructureCell Cell { get; } = StructureCell.Of(GridPlace.Of(entity.Body.Place));
+
     public Vector4 Rotation => _entity.Body.Rotation;
 
     public GameContent Content { get; } = content;
@@ -260,6 +290,12 @@ internal sealed class KnownStructure(in EntityRecord entity, OwnedRegion? holder
     public StructureKind? Kind { get; } = entity.KindIn(content);
 
     public bool IsPassable { get; set; } = entity.IsPassable;
+
+    /// <summary>The <see cref="StructureGrid.Version"/> of its last change.</summary>
+    public ulong Version { get; set; }
+
+    /// <summary>Null until a client is near; see <see cref="KnownStructures.ListingOf"/>.</summary>
+    public StructureListing? Listing { get; set; }
 
     /// <summary>The last update that found it.</summary>
     public uint Round { get; set; }

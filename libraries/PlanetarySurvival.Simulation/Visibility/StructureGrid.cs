@@ -1,40 +1,90 @@
+using PlanetarySurvival.Contracts.Snapshots;
+
 namespace PlanetarySurvival.Simulation.Visibility;
 
-/// <summary>Structures by the cube of about 32 m that they are in.</summary>
+/// <summary>Structures by their <see cref="StructureCell"/>, and when each cell last changed.</summary>
 internal sealed class StructureGrid
 {
-    private const int CellShift = 15;
+    private readonly Dictionary<StructureCell, Cell> _cells = [];
+    private readonly List<StructureCell> _near = [];
 
-    private readonly Dictionary<long, List<KnownStructure>> _cells = [];
+    /// <summary>Rises whenever a structure comes, goes or changes what clients see of it.</summary>
+    public ulong Version { get; private set; }
 
-    public void Add(KnownStructure structure) => _cells.GetOrAdd(Cell(structure.Place)).Add(structure);
+    /// <summary>The last version at which a cell got its first structure.</summary>
+    public ulong NewCellVersion { get; private set; }
+
+    /// <summary>Null if the cell has no structures.</summary>
+    public Cell? this[StructureCell cell] => _cells.GetValueOrDefault(cell);
+
+    public void Add(KnownStructure structure)
+    {
+        var cell = _cells.GetOrAdd(structure.Cell);
+        cell.Structures.Add(structure);
+        NoteChange(structure);
+        if (cell.Structures.Count == 1)
+            NewCellVersion = Version;
+    }
+
+    public void NoteChange(KnownStructure structure) => _cells[structure.Cell].Version = structure.Version = ++Version;
 
     public void Remove(KnownStructure structure)
     {
-        if (_cells.TryGetValue(Cell(structure.Place), out var there) && there.Remove(structure) && there.Count == 0)
-            _cells.Remove(Cell(structure.Place));
+        var cell = _cells[structure.Cell];
+        cell.Structures.Remove(structure);
+        cell.Version = ++Version;
+        if (cell.Structures.Count == 0)
+            _cells.Remove(structure.Cell);
     }
 
     /// <summary>All that are within a distance of a place.</summary>
     public List<KnownStructure> Near(WorldPosition place, double metres)
     {
-        var (reach, found) = ((long)(metres * WorldPosition.UnitsPerMetre) + 1, new List<KnownStructure>());
-        for (var x = (place.X - reach) >> CellShift; x <= (place.X + reach) >> CellShift; x++)
-        {
-            for (var y = (place.Y - reach) >> CellShift; y <= (place.Y + reach) >> CellShift; y++)
-            {
-                for (var z = (place.Z - reach) >> CellShift; z <= (place.Z + reach) >> CellShift; z++)
-                {
-                    if (_cells.TryGetValue(Cell(x, y, z), out var there))
-                        found.AddRange(there);
-                }
-            }
-        }
-
+        // Cells go by rounded places. Their order must not depend on which way found them.
+        _near.Clear();
+        FindCells(GridPlace.Of(place), (int)(metres * GridPlace.StepsPerMetre) + 4, _near);
+        _near.Sort(static (one, other) => (one.X, one.Y, one.Z).CompareTo((other.X, other.Y, other.Z)));
+        var found = new List<KnownStructure>();
+        foreach (var cell in _near)
+            found.AddRange(_cells[cell].Structures);
         return found.FindAll(structure => structure.Place.DistanceMetres(place) < metres);
     }
 
-    private static long Cell(WorldPosition place) => Cell(place.X >> CellShift, place.Y >> CellShift, place.Z >> CellShift);
+    /// <summary>Adds the cells that have structures and reach to within so many steps of a place.</summary>
+    public void FindCells(in GridPlace place, int steps, List<StructureCell> found)
+    {
+        var square = (long)steps * steps;
+        var from = StructureCell.Of(new GridPlace(place.X - steps, place.Y - steps, place.Z - steps));
+        var to = StructureCell.Of(new GridPlace(place.X + steps, place.Y + steps, place.Z + steps));
+        if (_cells.Count < (to.X - from.X + 1) * (to.Y - from.Y + 1) * (to.Z - from.Z + 1))
+        {
+            foreach (var cell in _cells.Keys)
+            {
+                if (cell.SquareStepsTo(place) <= square)
+                    found.Add(cell);
+            }
 
-    private static long Cell(long x, long y, long z) => (x * 1_000_003 + y) * 1_000_003 + z;
+            return;
+        }
+
+        for (int x = from.X; x <= to.X; x++)
+        {
+            for (int y = from.Y; y <= to.Y; y++)
+            {
+                for (int z = from.Z; z <= to.Z; z++)
+                {
+                    var cell = new StructureCell((short)x, (short)y, (short)z);
+                    if (cell.SquareStepsTo(place) <= square && _cells.ContainsKey(cell))
+                        found.Add(cell);
+                }
+            }
+        }
+    }
+
+    internal sealed class Cell
+    {
+        public List<KnownStructure> Structures { get; } = [];
+
+        public ulong Version { get; set; }
+    }
 }

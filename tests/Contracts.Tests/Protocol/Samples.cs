@@ -139,6 +139,8 @@ internal static class Samples
         ["TradeOffer"] = Written(buffer => TradeOffer.Write(buffer)),
         ["PlanetHello"] = Written(buffer => new PlanetHello(0x0a0b0c0d).Write(buffer)),
         ["ServerTime"] = Written(buffer => new ServerTime(0x0a0b0c0d).Write(buffer)),
+        ["StructuresHeld"] = Written(buffer => StructuresHeld.Write(buffer, 7, [(new(0, 244, -1), new(StructureDigest.Hash(Placed), 0))])),
+        ["StructureUpdates"] = [(byte)MessageKind.StructureUpdates, 7, 0, .. Placed],
         ["GameHello"] = Written(buffer => new GameHello("Survival").Write(buffer)),
         ["ComponentUpdates"] = Written(WriteComponents),
         ["Ticket"] = Written(buffer => Ticket.Write(buffer)),
@@ -178,6 +180,8 @@ internal static class Samples
             "TradeOffer" => TradeOffer.TryRead(bytes, out _),
             "PlanetHello" => PlanetHello.TryRead(bytes, out _),
             "ServerTime" => ServerTime.TryRead(bytes, out _),
+            "StructuresHeld" => StructuresHeld.TryRead(bytes, out _, new (StructureCell, StructureDigest)[StructuresHeld.CellsMax], out _),
+            "StructureUpdates" => StructureUpdates.TryRead(bytes, out _, out _),
             "GameHello" => GameHello.TryRead(bytes, out _),
             "ComponentUpdates" => TryReadOneUpdate(bytes),
             "Ticket" => Ticket.TryRead(bytes, out _),
@@ -185,6 +189,14 @@ internal static class Samples
             _ => throw new ArgumentException($"There is no message {name}.", nameof(name)),
         };
     }
+
+    private static byte[] Placed => Written(buffer =>
+    {
+        var writer = new WireWriter(buffer);
+        var traits = new EntityTraits(EntityKind.Box, 9, new Item(64), 50, 100, 50, new PlayerId(77));
+        new StructureEntry { Traits = traits, Place = new(500, 4_000_000, -500), Turn = 0xe0080200 }.Write(ref writer);
+        return writer.Length;
+    });
 
     private static int WriteComponents(Span<byte> buffer)
     {

@@ -42,8 +42,9 @@ internal sealed class Ranking
 
             var square = viewer.SquareStepsTo(entity.Place);
             var ring = (BitConverter.SingleToInt32Bits(square) >> RingShift) - FirstRing - (slotOf[row] != 0 ? HysteresisRings : 0);
-            ring = IsKept(square) ? Math.Max(ring, 0) : Rings - 1;
-            inRange[(int)entity.Group] += IsKept(square) ? 1 : 0;
+            var isKept = IsKept(square) & TakesSlot(entity, viewer);
+            ring = isKept ? Math.Max(ring, 0) : Rings - 1;
+            inRange[(int)entity.Group] += isKept ? 1 : 0;
             starts[ring + 1]++;
             _found[count++] = (row, (byte)ring, entity.Group);
         }
@@ -58,6 +59,10 @@ internal sealed class Ranking
     /// <summary>Whether an entity that has a slot is still in range, given the square of its distance.</summary>
     public static bool IsKept(float square) => square < Scene.ForgetSteps * Scene.ForgetSteps;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool TakesSlot(in SceneEntity entity, in Viewer viewer) =>
+        entity.Group != EntityGroup.Structures | !viewer.HasStructureFeed;
+
     // It has no branch, because any would be unpredictable.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private ReadOnlySpan<ushort> FindNear(
@@ -69,7 +74,7 @@ internal sealed class Ranking
         {
             ref readonly var entity = ref entities[row];
             var square = viewer.SquareStepsTo(entity.Place);
-            var isInRange = square < Scene.ViewSteps * Scene.ViewSteps & entity.IsPresent;
+            var isInRange = square < Scene.ViewSteps * Scene.ViewSteps & entity.IsPresent & TakesSlot(entity, viewer);
             var isNear = slotOf[row] != 0 | (isInRange & (square <= horizonSquare | entity.Group != EntityGroup.Players));
             near[count] = (ushort)row;
             count += isNear ? 1 : 0;

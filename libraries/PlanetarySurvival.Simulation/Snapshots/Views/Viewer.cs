@@ -16,6 +16,9 @@ internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 
     /// <summary>Whether its client reads the far tier.</summary>
     public bool HasFarTier { get; init; }
 
+    /// <summary>Whether its client gets structures from a <see cref="StructureFeed"/>, so that they take no slots.</summary>
+    public bool HasStructureFeed { get; init; }
+
     /// <summary>See <see cref="SimulationOptions.HalfRatePlayers"/>.</summary>
     public bool IsInCrowd { get; init; }
 

@@ -268,7 +268,7 @@ internal sealed class SceneCollector(
     private void ShowComponents(GameDefinition game, int row, ReadOnlySpan<byte> components, bool isPassable) =>
         Components.Set(Scene, row, game.Visible(components, Seen.Nearby, _visible), isPassable);
 
-    private static EntityTraits TraitsOf(in EntityRecord entity)
+    public static EntityTraits TraitsOf(in EntityRecord entity)
     {
         var shape = entity.Body.Shape;
         var (kind, number) = entity.Motion != EntityMotion.None ? (EntityKind.GameEntity, entity.Type)
