@@ -135,7 +135,7 @@ public sealed partial class Simulation
         var uses = new StructureActions(context, solids, contents, access, _game);
         var trades = new Trades(context, solids, players, _ghosts, RemoteActions, _chat.Filters);
         var piles = new DropPiles(context, regions, solids);
-        var pieces = new PieceActions(context, solids, scenery, space, access, _game);
+        var pieces = new PieceActions(context, solids, scenery, space, _regrowth, access, _game);
         var actions = new ActionStage(
             context, regions, terrain, solids, edits, RemoteActions, _entities, trades, uses, construction, piles, pieces, scenery, _game);
         _inputs = new InputStage(context, terrain, solids, players, actions, _game);

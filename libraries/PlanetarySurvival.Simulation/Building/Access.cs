@@ -1,3 +1,4 @@
+using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.World.Pieces;
 
 namespace PlanetarySurvival.Simulation.Building;
@@ -30,9 +31,11 @@ internal sealed class Access(TickContext context)
     /// <summary>Whether a player may take from an owner's structures; null while that is not known, which grants nothing.</summary>
     public bool? Allows(PlayerId owner, PlayerId player) => owner == player ? true : Want(owner).Friends?.Contains(player);
 
-    /// <summary>Whether a player may extend or mend a piece, given its clan; null while that is not known.</summary>
-    public bool? Allows(in Piece piece, PlayerId player, BodyId clan) =>
-        !piece.Clan.IsNone ? piece.Clan == clan : piece.Builder.IsNone ? false : Allows(piece.Builder, player);
+    /// <summary>Whether a player may build on a piece or mend it; null while that is not known.</summary>
+    public bool? Allows(in Piece piece, Player player, Func<Player, BodyId?> clanOf) =>
+        piece.Clan.IsNone ? piece.Builder.IsNone ? false : Allows(piece.Builder, player.Id)
+        : clanOf(player) is { } clan ? piece.Clan == clan
+        : null;
 
     /// <summary>What an action is told that needs such an answer.</summary>
     public static ActionRefusal Refusal(bool? isAllowed) => isAllowed switch

@@ -5,6 +5,8 @@ using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Pieces;
+using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Building;
@@ -18,8 +20,9 @@ internal sealed class Construction(
     /// <param name="player">The builder, who reaches the place.</param>
     /// <param name="number">The type of structure.</param>
     /// <param name="place">Where it is to stand; it is set onto the ground or piece there.</param>
+    /// <param name="clanOf">Asked if it is to stand on a clan's piece.</param>
     /// <param name="built">The structure. With <see cref="ActionRefusal.Elsewhere"/>, the one that another region would hold.</param>
-    public ActionRefusal TryBuild(Player player, ulong number, WorldPosition place, out EntityRecord built)
+    public ActionRefusal TryBuild(Player player, ulong number, WorldPosition place, Func<Player, BodyId?> clanOf, out EntityRecord built)
     {
         built = default;
         if (context.Content.FindStructure(number) is not { } kind)
@@ -28,7 +31,7 @@ internal sealed class Construction(
         if (!player.Items.Covers(kind.Cost))
             return ActionRefusal.NotCarried;
 
-        var refusal = TryPlace(player.Region, kind, player.Id, place, player.Yaw, Occupants.All, out built);
+        var refusal = TryPlace(player.Region, kind, player.Id, place, player.Yaw, MayUse, out built);
         if (refusal != ActionRefusal.None)
             return refusal;
 
@@ -36,21 +39,19 @@ internal sealed class Construction(
         left.Remove(kind.Cost);
         player.Items = left;
         return ActionRefusal.None;
+
+        bool? MayUse(Piece floor) => access.Allows(floor, player, clanOf);
     }
 
-    /// <summary>The same for the game, without a cost. Plants give way to it.</summary>
+    /// <summary>The same for the game, without a cost and on anybody's floor. Plants give way to it.</summary>
     public ActionRefusal TryPlace(
-        OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, out EntityRecord built)
-    {
-        var refusal = TryPlace(region, kind, owner, place, yaw, Occupants.All & ~Occupants.Plants, out built);
-        if (refusal == ActionRefusal.None)
-            regrowth.Recheck(built.Body.Place);
-        return refusal;
-    }
+        OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, out EntityRecord built) =>
+        TryPlace(region, kind, owner, place, yaw, mayUse: null, out built);
 
     // Structures that nobody owns leave half of the region's room to players.
     private ActionRefusal TryPlace(
-        OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, Occupants occupants, out EntityRecord built)
+        OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, Func<Piece, bool?>? mayUse,
+        out EntityRecord built)
     {
         built = default;
         if (BuildRules.Site(terrain.Field, solids, kind, default, place, yaw) is not { } site)
@@ -62,7 +63,9 @@ internal sealed class Construction(
         built = EntityRecord.Built(kind, body, New(kind, owner, body));
         var refusal = BuildRules.Check(terrain.Field, body, solids);
         if (refusal == ActionRefusal.None)
-            refusal = CheckSite(built, occupants);
+            refusal = CheckSite(built, mayUse is null ? Occupants.All & ~Occupants.Plants : Occupants.All);
+        if (refusal == ActionRefusal.None && mayUse is not null)
+            refusal = FloorsOf(body).Select(floor => Access.Refusal(mayUse(floor))).FirstOrDefault(one => one != ActionRefusal.None);
         if (refusal == ActionRefusal.None && !region.Id.Contains(body.Place))
             refusal = ActionRefusal.Elsewhere;
         if (refusal == ActionRefusal.None && !region.Entities.IsWithinShare(built, context.Options))
@@ -71,10 +74,18 @@ internal sealed class Construction(
             refusal = Join(region, ref built);
         if (refusal == ActionRefusal.None && region.Entities.Add(built) != BodyRefusal.None)
             refusal = ActionRefusal.Full;
-        if (refusal == ActionRefusal.None)
-            regions.WakeNear(body.Place, Structure.MetresMax);
-        return refusal;
+        if (refusal != ActionRefusal.None)
+            return refusal;
+
+        regions.WakeNear(body.Place, Structure.MetresMax);
+        regrowth.Recheck(body.Place);
+        return ActionRefusal.None;
     }
+
+    private List<Piece> FloorsOf(BodyRecord structure) => solids.Scenery is { } scenery
+        ? scenery.PiecesNear(DoubleVector.From(structure.Place), Piece.ReachMetres + Structure.MetresMax)
+            .FindAll(piece => BuildRules.StandsOn(structure, piece, scenery))
+        : [];
 
     /// <summary>A machine begins with its first recipe, a miner with the ground that it stands on.</summary>
     private Structure New(StructureKind kind, PlayerId owner, in BodyRecord body) => kind.Machine switch

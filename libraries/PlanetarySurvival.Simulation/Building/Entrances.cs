@@ -55,9 +55,8 @@ internal sealed class Entrances(
         var room = solids.ClosedRoomAround(DoubleVector.From(Vertical.Above(feet, Capsule.MiddleMetres)), outside: default);
         var roof = room is null ? RoofOver(feet) : null;
         var mayStay = room is not null ? access.Allows(structures.All[room.Structure].Entity.Owner, player.Id)
-            : roof is not { Builder.IsNone: false } piece ? true
-            : (piece.Clan.IsNone ? default(BodyId) : clanOf(player)) is { } clan ? access.Allows(piece, player.Id, clan)
-            : null;
+            : roof is { Builder.IsNone: false } piece ? access.Allows(piece, player, clanOf)
+            : true;
         if (mayStay == true)
             player.CompleteEntrance();
         else if (mayStay == false || context.Tick - player.SinceTick > WaitTicksMax)
@@ -67,8 +66,8 @@ internal sealed class Entrances(
     private WorldPosition Outside(WorldPosition feet)
     {
         var place = ground.Above(feet);
-        while (RoofOver(place) is not null)
-            place = ground.Above(Vertical.Above(place, 1));
+        while (RoofOver(place) is { } roof)
+            place = ground.Above(Vertical.Above(place, Math.Max(1, roof.Centre.MetresFromCentre - place.MetresFromCentre)));
         return place;
     }
 

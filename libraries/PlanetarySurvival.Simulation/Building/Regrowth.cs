@@ -2,6 +2,7 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Pieces;
 using PlanetarySurvival.World.Plants;
 using PlanetarySurvival.World.Space;
 using PlanetarySurvival.World.Structures;
@@ -25,7 +26,7 @@ internal sealed class Regrowth(
 
     private readonly HashSet<ChunkId> _cleared = [];
     private readonly List<ChunkId> _built = [];
-    private readonly List<Plant> _standing = [];
+    private readonly List<Plant> _doubtful = [];
     private readonly Queue<(ChunkId Chunk, ulong Plant)> _due = [];
     private Scenery? _scenery;
     private uint _roundTick;
@@ -43,24 +44,27 @@ internal sealed class Regrowth(
 
         for (var i = 0; i < PlantsPerTick && _due.TryDequeue(out var stump); i++)
             Regrow(stump.Chunk, stump.Plant, sites);
-        for (var i = 0; i < PlantsPerTick && _standing is [.., var plant]; i++)
+        for (var i = 0; i < PlantsPerTick && _doubtful is [.., var plant]; i++)
         {
-            _standing.RemoveAt(_standing.Count - 1);
-            Clear(plant, sites);
+            _doubtful.RemoveAt(_doubtful.Count - 1);
+            Clear(plant);
         }
 
-        if (_standing.Count == 0 && _built is [.., var chunk])
+        if (_doubtful.Count == 0 && _built is [.., var chunk])
         {
             _built.RemoveAt(_built.Count - 1);
-            sites.AddNear(DoubleVector.From(TerrainFeeds.Middle(chunk)), ChunkMetres, _standing);
+            sites.AddNear(DoubleVector.From(TerrainFeeds.Middle(chunk)), ChunkMetres, _doubtful);
         }
     }
 
-    /// <summary>Something has been built at a place without regard to plants.</summary>
+    /// <summary>
+    /// Something has been built at a place: by the game, without regard to plants, or where one is uprooted and a fill would bring it back.
+    /// </summary>
     public void Recheck(WorldPosition place)
     {
-        _cleared.Remove(ChunkId.At(place));
-        _roundTick = Math.Min(_roundTick, context.Tick + 1);
+        var near = new List<Plant>();
+        solids.Scenery?.Plants?.AddNear(DoubleVector.From(place), Piece.ReachMetres, near);
+        _doubtful.AddRange(near.FindAll(plant => !_doubtful.Contains(plant)));
     }
 
     /// <summary>Other chunks may be this server's now.</summary>
@@ -118,9 +122,10 @@ internal sealed class Regrowth(
             edits.Regrow(region, chunk, id);
     }
 
-    private void Clear(Plant plant, PlantSites sites)
+    private void Clear(Plant plant)
     {
-        if (Holder(plant.Chunk) is not { } region || !sites.Stands(plant) || !IsCovered(plant, Occupants.Structures | Occupants.Pieces))
+        if (Holder(plant.Chunk) is not { } region || terrain.Field.SceneryOf(plant.Chunk)?.IsHarvested(plant.Id) == true ||
+            !IsCovered(plant, Occupants.Structures | Occupants.Pieces))
             return;
 
         if (region.IsAuthoritative && region.Paging.TryUse(plant.Foot) && edits.HasRoomIn(plant.Chunk))

@@ -55,15 +55,11 @@ internal sealed class SceneryEdits(
     public bool HasRoomIn(ChunkId chunk) => terrain.Field.DeltaOf(chunk) is not null || terrain.Field.HasRoom(1, 0);
 
     /// <summary>Whether a structure stands on a piece, which then stays, like the ground under one.</summary>
-    public bool CarriesStructure(in Piece piece)
+    public bool CarriesStructure(Piece piece)
     {
-        if (piece.Spot.Slot == PieceSlot.Side)
-            return false;
-
         structures.Update();
-        var boxes = solids.Scenery!.BoxesOf(piece);
         return structures.Near(piece.Centre, Piece.ReachMetres + Structure.MetresMax)
-            .Exists(known => BuildRules.StandsOn(known.Entity.Body, boxes));
+            .Exists(known => BuildRules.StandsOn(known.Entity.Body, piece, solids.Scenery!));
     }
 
     /// <summary>Records a <see cref="StructureEvent"/> for operators.</summary>

@@ -197,7 +197,7 @@ internal sealed partial class ActionStage(
         if (Permits(player, action, place) is not ActionRefusal.None and var unreached)
             return (unreached, default);
 
-        var refusal = construction.TryBuild(player, action.Target, place, out var built);
+        var refusal = construction.TryBuild(player, action.Target, place, game.ClanOf, out var built);
         if (refusal == ActionRefusal.Elsewhere)
             return (Draw(player, context.Map.RegionAt(built.Body.Place)), default);
 

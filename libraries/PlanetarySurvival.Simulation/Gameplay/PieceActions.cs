@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Simulation.Gameplay;
 /// members of a clan do all of that with its pieces. Anybody strikes. A refusal changes nothing.
 /// </summary>
 internal sealed class PieceActions(
-    TickContext context, SolidStructures solids, SceneryEdits edits, OccupiedSpace space, Access access, GameStage game)
+    TickContext context, SolidStructures solids, SceneryEdits edits, OccupiedSpace space, Regrowth regrowth, Access access, GameStage game)
 {
     /// <summary>The piece gets its clan.</summary>
     public ActionRefusal Place(Player player, ref Piece piece, PieceKind kind)
@@ -30,7 +30,7 @@ internal sealed class PieceActions(
         if (game.ClanOf(player) is not { } clan)
             return ActionRefusal.TooSoon;
 
-        var answers = supports.ConvertAll(support => access.Allows(support, player.Id, clan));
+        var answers = supports.ConvertAll(support => access.Allows(support, player, _ => clan));
         if (!kind.IsFoundation && !answers.Contains(true))
             return Access.Refusal(answers.Contains(null) ? null : false);
 
@@ -42,6 +42,7 @@ internal sealed class PieceActions(
         left.Remove(kind.Cost);
         player.Items = left;
         edits.Put(player.Region, piece.Chunk, [piece]);
+        regrowth.Recheck(piece.Centre);
         Record(StructureEventKind.Built, player, piece);
         return ActionRefusal.None;
     }
@@ -55,12 +56,9 @@ internal sealed class PieceActions(
         if (action == PlayerActionKind.Strike)
             return Strike(player, piece, kind);
 
-        if ((piece.Clan.IsNone ? default(BodyId) : game.ClanOf(player)) is not { } clan)
-            return ActionRefusal.TooSoon;
-
         var isAllowed = action == PlayerActionKind.Dismantle && piece.Clan.IsNone
             ? piece.Builder == player.Id
-            : access.Allows(piece, player.Id, clan);
+            : access.Allows(piece, player, game.ClanOf);
         return isAllowed != true ? Access.Refusal(isAllowed)
             : action == PlayerActionKind.Mend ? Mend(player, piece)
             : Dismantle(player, piece, kind);

@@ -47,7 +47,7 @@ internal sealed class GameStage(
     public void Plant(ulong kinds)
     {
         context.Planted = kinds;
-        if (context.Content.HasScenery && solids.Scenery?.Planted != kinds)
+        if ((context.Content.HasScenery || terrain.WithScenery.Count > 0) && solids.Scenery?.Planted != kinds)
             solids.Scenery = new Scenery(terrain.Field, context.Content, kinds);
     }
 
@@ -66,6 +66,10 @@ internal sealed class GameStage(
     {
         if (context.Game is not { } game)
             return;
+
+        // A build without pieces still has to keep solid what the next one has placed, during an update or after a rollback.
+        if (solids.Scenery is null)
+            Plant(context.Planted);
 
         Transaction!.Overruns.BeginTick();
         _population.Step(game, messages);

@@ -63,13 +63,13 @@ internal static class BuildRules
     }
 
     /// <summary>Whether a structure stands on a piece.</summary>
-    public static bool StandsOn(in BodyRecord structure, List<SolidBox> piece)
+    public static bool StandsOn(in BodyRecord structure, in Piece piece, Scenery scenery)
     {
         var outer = SolidBox.Around(structure);
         var sole = new SolidBox(
             default, outer.Centre - outer.Axes.Y.ToDouble() * (outer.Shape.HalfY + 0.07), outer.Shape with { HalfY = 0.06f }, outer.Axes,
             isWall: false, room: null);
-        return piece.Exists(box => box.Overlaps(sole));
+        return piece.Spot.Slot != PieceSlot.Side && scenery.BoxesOf(piece).Exists(box => box.Overlaps(sole));
     }
 
     private static Piece? HolderOf(SolidStructures solids, StructureKind kind, DoubleVector place)
@@ -147,8 +147,7 @@ internal static class BuildRules
         new GroundReader(field).MaterialAt(Place(structure) - Axes(structure).Y.ToDouble() * (structure.Shape.HalfY + 1));
 
     /// <summary>Whether the outer boxes of two structures overlap.</summary>
-    public static bool Overlap(in BodyRecord structure, in BodyRecord other) =>
-        Overlap(structure.Shape, Axes(structure), other.Shape, Axes(other), Place(other) - Place(structure));
+    public static bool Overlap(in BodyRecord structure, in BodyRecord other) => SolidBox.Around(structure).Overlaps(SolidBox.Around(other), 0);
 
     /// <summary>Whether the solid parts of two structures overlap. Those of a structure that stands inside a hollow one do not.</summary>
     public static bool Overlap(StructureKind kind, in BodyRecord structure, StructureKind otherKind, in BodyRecord other)
@@ -157,18 +156,7 @@ internal static class BuildRules
         ArgumentNullException.ThrowIfNull(otherKind);
         var others = SolidBox.Of(other.Id, otherKind, Place(other), Axes(other));
         return SolidBox.Of(structure.Id, kind, Place(structure), Axes(structure))
-            .Any(box => others.Any(second => Overlap(box.Shape, box.Axes, second.Shape, second.Axes, second.Centre - box.Centre)));
-    }
-
-    private static bool Overlap(in BodyShape shape, in BodyAxes axes, in BodyShape other, in BodyAxes otherAxes, DoubleVector way)
-    {
-        var reach = shape.ReachMetres + other.ReachMetres;
-        if (!(way.LengthSquared < reach * reach))
-            return false;
-
-        var touching = new Manifold();
-        new ContactShapes().Collide(shape, axes, other, otherAxes, FloatVector.From(way), 0, touching);
-        return touching.Count > 0;
+            .Any(box => others.Any(second => box.Overlaps(second, 0)));
     }
 
     // A corner may overhang a little, as those of a door in an outer wall do.

@@ -141,6 +141,7 @@ internal static class Samples
         ["ServerTime"] = Written(buffer => new ServerTime(0x0a0b0c0d).Write(buffer)),
         ["StructuresHeld"] = Written(buffer => StructuresHeld.Write(buffer, 7, [(new(0, 244, -1), new(StructureDigest.Hash(Placed), 0))])),
         ["StructureUpdates"] = [(byte)MessageKind.StructureUpdates, 7, 0, .. Placed],
+        ["PlantedKinds"] = Written(buffer => new PlantedKinds(6).Write(buffer)),
         ["GameHello"] = Written(buffer => new GameHello("Survival").Write(buffer)),
         ["ComponentUpdates"] = Written(WriteComponents),
         ["Ticket"] = Written(buffer => Ticket.Write(buffer)),

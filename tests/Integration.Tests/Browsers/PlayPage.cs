@@ -32,8 +32,8 @@ internal sealed class PlayPage(IPage page)
         """;
 
     private const string Modules = """
-        const [{ Raycaster, Vector3 }, { camera, horizon, rig, shared }, { ground }, { avatars, bodies }, { turn }] =
-          await Promise.all(['three.module', 'stage', 'terrain', 'figures', 'keyboard'].map(name => import(`/${name}.js`)));
+        const [{ Raycaster, Vector3 }, { camera, horizon, rig, shared }, { ground }, { avatars, bodies }, { turn }, scenery] =
+          await Promise.all(['three.module', 'stage', 'terrain', 'figures', 'keyboard', 'scenery'].map(name => import(`/${name}.js`)));
         const centre = shared.centre.value, feet = horizon.position.clone().sub(centre);
         """;
 
@@ -79,14 +79,38 @@ internal sealed class PlayPage(IPage page)
     /// <summary>Turns to the nearest crawler. True if the page showed one as the target before that.</summary>
     public Task<bool> AimAtCrawlerAsync() => AimAsync("health", "crawler");
 
+    /// <summary>Turns the eyes to a place.</summary>
+    public Task LookAtAsync(double[] place) => ReadAsync<double>(
+        """
+        (way => (turn(Math.atan2(-way.x, -way.z), Math.atan2(way.y, Math.hypot(way.x, way.z)) - camera.rotation.x), 0))(
+          rig.worldToLocal(new Vector3(...at).add(centre)).sub(camera.position))
+        """, place);
+
+    /// <summary>The feet of the drawn plants or pieces of one kind, nearest first.</summary>
+    public async Task<double[][]> SceneryAsync(string kind) => JsonSerializer.Deserialize<double[][]>(await ReadAsync<string>(
+        """
+        JSON.stringify(scenery.batches.children.filter(mesh => mesh.name === at)
+          .flatMap(mesh => Array.from({ length: mesh.count }, (_, i) =>
+            new Vector3().fromArray(mesh.instanceMatrix.array, 16 * i + 12).add(mesh.position).sub(centre)))
+          .sort((a, b) => a.distanceTo(feet) - b.distanceTo(feet)).map(place => place.toArray()))
+        """, kind))!;
+
+    /// <summary>The foot of the preview, and then its three axes; empty unless it is green.</summary>
+    public Task<double[]> PreviewAsync() => ReadAsync<double[]>("""
+        (({ visible, material, position, matrixWorld: { elements } }) => visible && material.color.g > material.color.r
+          ? [...position.clone().sub(centre), ...elements.slice(0, 3), ...elements.slice(4, 7), ...elements.slice(8, 11)] : [])(scenery.preview)
+        """);
+
     /// <summary>Makes -z forward again.</summary>
     public Task LookAheadAsync() => ReadAsync<double>("(turn(-rig.rotation.y, 0), 0)");
 
     /// <summary>Selects the slot of the belt that has this text.</summary>
     public async Task SelectAsync(string text)
     {
-        var slot = await page.Locator("#slots li", new() { HasText = text }).TextContentAsync();
-        await page.Keyboard.PressAsync(slot![..1]);
+        var slot = int.Parse((await page.Locator("#slots li b", new() { HasText = text }).First.TextContentAsync())![..2], null);
+        await page.Keyboard.PressAsync($"{Math.Min(slot, 9)}");
+        for (; slot > 9; slot--)
+            await page.Keyboard.PressAsync("b");
         await Expect(page.Locator("#slots .selected")).ToContainTextAsync(text);
     }
 

@@ -60,6 +60,7 @@ public sealed class PieceActionTests
         var wall = Plot.PieceAt("wall", 0, 0, 1);
 
         Assert.Equal(ActionRefusal.NotOwner, plot.Place(other, "wall", 0, 0, 0, turn: 1));
+        Assert.Equal(ActionRefusal.NotOwner, plot.Build(other, "storage", Plot.At(2, 0, Plot.FloorMetres)).Refusal);
         Assert.Equal(1u, other.Do(PlayerActionKind.StrikePiece, wall.Id).Spent);
         Assert.Equal(ActionRefusal.NotOwner, other.Do(PlayerActionKind.MendPiece, wall.Id).Refusal);
 
@@ -156,6 +157,20 @@ public sealed class PieceActionTests
         Assert.InRange(Height(), 0.4, 0.8);
 
         double Height() => HeightOf(plot.Rig.Entities.Single(one => one.Body.Id.Value == drop).Body.Place);
+    }
+
+    [Fact]
+    public void A_build_that_knows_no_pieces_keeps_them_and_keeps_them_solid()
+    {
+        var grid = Town.GridAt(GameRig.Planet, 30, 30);
+        var rig = new GameRig(new GameDefinition(new InlineGame(_ => { })), chunks: Town.Rows(Town.Base(grid)));
+        var floor = grid.Out(new(0, 0, 0)).ToWorld();
+        var player = rig.Join(GameRig.Beside(30, 30));
+
+        player.Put(floor.Offset(0, 500, 0));
+        rig.Run(ProtocolLimits.TickRate);
+
+        Assert.InRange(player.Place.DistanceMetres(floor), 0, 0.05);
     }
 
     [Fact]

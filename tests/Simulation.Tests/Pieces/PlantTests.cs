@@ -40,6 +40,10 @@ public sealed class PlantTests
         Assert.Equal(ActionRefusal.OutOfReach, player.Do(PlayerActionKind.Harvest, plot.PlantNear(-60, -60).Id).Refusal);
         Assert.Equal(ActionRefusal.None, player.Do(PlayerActionKind.Dig, place: plant.Foot, size: 28).Refusal);
         Assert.Equal(ActionRefusal.Gone, player.Do(PlayerActionKind.Harvest, plant.Id).Refusal);
+
+        // A fill of the pit must not bring it back inside what has been built over that.
+        Assert.Equal(ActionRefusal.None, player.Do(PlayerActionKind.PlacePiece, 0, Plot.Beside(plant, 1).Offset(0, 400, 0), 1).Refusal);
+        Assert.True(plot.Scenery.Field.SceneryOf(plant.Chunk)!.IsHarvested(plant.Id));
     }
 
     [Fact]

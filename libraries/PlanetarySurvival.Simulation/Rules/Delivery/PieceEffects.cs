@@ -179,13 +179,13 @@ internal sealed class PieceEffects(TickContext context, SolidStructures solids, 
         var cost = new Stock();
         for (var i = 0; i < pieces.Count; i++)
         {
+            if (happened == StructureEventKind.Built)
+                regrowth.Recheck(pieces[i].Centre);
             cost.Add(Scenery.KindOf(pieces[i]).Cost);
             if (!pieces[i].Builder.IsNone || !order.By.IsNone)
                 edits.Record(happened, order.By, message.Id.Value, (uint)i, pieces[i]);
         }
 
-        if (happened == StructureEventKind.Built)
-            regrowth.Recheck(pieces[0].Centre);
         if (happened != StructureEventKind.Destroyed)
         {
             transaction.Committed?.Invoke(region, happened == StructureEventKind.Built ? new() { Given = cost } : new() { Taken = cost });
