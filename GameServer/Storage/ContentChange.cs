@@ -10,7 +10,7 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>The difference between some content and what a world has recorded in <c>world_content</c>. <c>ops content check</c> uses it too.</summary>
-/// <param name="content">The items, structures, recipes and technologies.</param>
+/// <param name="content">What a content file defines.</param>
 /// <param name="recorded">What the world has recorded.</param>
 /// <param name="game">The game that the content belongs to; null to compare only what a content file defines.</param>
 internal sealed class ContentChange(GameContent content, Dictionary<ContentId, string> recorded, GameDefinition? game = null)
@@ -70,6 +70,13 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         foreach (var (id, name) in recorded.Where(entry => !entry.Key.IsMember))
         {
             var isChanged = _names.TryGetValue(id, out var now) && now != name;
+            if (id.TraitOf is { } owner)
+            {
+                if (isChanged)
+                    yield return DescribeChange(owner, name, now!);
+                continue;
+            }
+
             if (id.Kind.Split(' ') is [var role, var number, "field"])
             {
                 if (isChanged)
@@ -101,15 +108,10 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
     /// <summary>Names what stored rows still use but the content lacks.</summary>
     public async Task<IReadOnlyList<string>> FindMissingAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
-        // The scan reads every player and item drop, so it runs only when content may be missing.
-        if (recorded.Count > 0 && !Removed.Any(entry => entry.Key is { IsInFile: true } or { Kind: "entity type" or "message" }))
-            return [];
-
-        var readsBags = Removed.Any(entry => entry.Key is { Kind: "item", Number: >= ItemId.BagMin } or { Kind: "entity type" });
-        var readsMail = Removed.Any(entry => entry.Key.Kind == "item") &&
-            await database.RunSerializableAsync(SchemaStep.Game.IsAppliedAsync, cancellation) &&
-            await database.ReadRowsAsync(MailSql.Any, [], _ => true, cancellation) is [_];
-        var used = await new ContentUsage(database, content).ScanAsync(readsBags, readsMail, cancellation);
+        var usage = new ContentUsage(database, content);
+        var used = await ScanBodiesAsync(database, usage, cancellation);
+        if (Removed.Any(entry => entry.Key.Kind == "piece"))
+            used.UnionWith(await usage.ScanPiecesAsync(cancellation));
         return [.. used.Where(id => IsCompared(id) && !_names.ContainsKey(id)).OrderBy(id => (id.Kind, id.Number))
             .Select(id => $"The world still uses {Describe(id)}, which is missing from {Source}.")];
     }
@@ -136,6 +138,26 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
 
     private static string Hash(IEnumerable<KeyValuePair<ContentId, string>> names) => Convert.ToHexString(SHA256.HashData(
         Encoding.UTF8.GetBytes(string.Join('\n', names.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
+
+    // The scan reads every player and item drop, so it runs only when content may be missing.
+    private async Task<HashSet<ContentId>> ScanBodiesAsync(NpgsqlDataSource database, ContentUsage usage, CancellationToken cancellation)
+    {
+        if (recorded.Count > 0 &&
+            !Removed.Any(entry => entry.Key is { IsInFile: true, IsOfScenery: false } or { Kind: "entity type" or "message" }))
+            return [];
+
+        var readsBags = Removed.Any(entry => entry.Key is { Kind: "item", Number: >= ItemId.BagMin } or { Kind: "entity type" });
+        var readsMail = Removed.Any(entry => entry.Key.Kind == "item") &&
+            await database.RunSerializableAsync(SchemaStep.Game.IsAppliedAsync, cancellation) &&
+            await database.ReadRowsAsync(MailSql.Any, [], _ => true, cancellation) is [_];
+        return await usage.ScanAsync(readsBags, readsMail, cancellation);
+    }
+
+    private string DescribeChange(ContentId owner, string before, string now) => owner.Kind == "piece"
+        ? $"The world has stored {Describe(owner)} with the slot '{before.ToLowerInvariant()}', but {Source} gives it " +
+            $"'{now.ToLowerInvariant()}'. A piece in another slot needs a new number and name."
+        : $"The world has stored the habitat of {Describe(owner)} as \"{before}\", but {Source} has \"{now}\". " +
+            "Another perHectare, on or field would move the plants, so it needs a new number and name.";
 
     private string Describe(ContentId id) => recorded.TryGetValue(id, out var name) ? $"{id} '{name}'" : id.ToString();
 

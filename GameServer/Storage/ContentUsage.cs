@@ -11,7 +11,7 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
-/// <summary>Finds the content that stored players, entities and waiting mail refer to, even if this build does not know it.</summary>
+/// <summary>Finds the content that stored players, entities, chunks and waiting mail refer to, even if this build does not know it.</summary>
 internal sealed class ContentUsage(NpgsqlDataSource database, GameContent content)
 {
     // See EntityFormat.
@@ -32,6 +32,15 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
         if (readsMail)
             await ScanMailAsync(cancellation);
         return _used;
+    }
+
+    /// <summary>Reads all rows of <c>region_chunks</c>. A malformed one is reported when it is loaded.</summary>
+    public async Task<HashSet<ContentId>> ScanPiecesAsync(CancellationToken cancellation)
+    {
+        var kinds = new HashSet<byte>();
+        await ChunksSql.Scenery.ReadAsync(
+            database, row => kinds.UnionWith((StoredPieces.In(row) ?? []).Select(piece => piece.Kind)), cancellation);
+        return [.. kinds.Select(kind => ContentId.Piece(kind))];
     }
 
     private async Task ScanMailAsync(CancellationToken cancellation)

@@ -27,7 +27,7 @@ internal static class ContentCommands
             CustomParser = Arguments.Path,
         };
         var check = new Command("check", "Validates a content file, and says what it would do to an existing world.") { file, Database.Option };
-        return new Command("content", "Checks the definitions of items, recipes, technologies and structures.")
+        return new Command("content", "Checks the definitions of items, recipes, technologies, structures, pieces and plants.")
         {
             check.Running(errors, async (parsed, cancellation) =>
             {
@@ -37,8 +37,10 @@ internal static class ContentCommands
                     await RefuseNewNamesAsync(path, content, Database.Find(parsed), cancellation);
 
                 output.Say(
-                    $"{path} is valid: {content.Items.Count} items, {content.Recipes.Count} recipes, {content.Technologies.Count} technologies " +
-                    $"and {content.Structures.Count} structures.");
+                    $"{path} is valid: {content.Items.Count} items, {content.Recipes.Count} recipes, {content.Technologies.Count} technologies" +
+                    (content.HasScenery
+                        ? $", {content.Structures.Count} structures, {content.Pieces.Count} pieces and {content.Plants.Count} plants."
+                        : $" and {content.Structures.Count} structures."));
                 foreach (var change in Redefined(Parse(json)))
                     output.Say($"Differs from this build, and applies to what players already have: {change}.");
 
@@ -137,9 +139,9 @@ internal static class ContentCommands
         if (conflicts.Length > 0)
             throw new CommandException(ExitCode.Refused, string.Join('\n', [$"Game servers would not start on the database {world.Name}:", .. conflicts]));
 
-        foreach (var (id, name) in change.Added)
-            output.Say($"Adds {id} '{name}'.");
-        foreach (var (id, name) in change.Removed)
+        foreach (var (id, name) in change.Added.Where(entry => entry.Key.TraitOf is null))
+            output.Say(id.Kind == "plant" ? $"Adds {id} '{name}', which grows after 'ops game plants'." : $"Adds {id} '{name}'.");
+        foreach (var (id, name) in change.Removed.Where(entry => entry.Key.TraitOf is null))
             output.Say($"Removes {id} '{name}', which nothing in the database uses.");
         output.Say($"Game servers would start on the database {world.Name}.");
     }

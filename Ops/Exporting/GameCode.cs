@@ -19,6 +19,8 @@ internal sealed partial class GameCode(GameManifest manifest, GameContent conten
         ("Recipe", content.Recipes.Select(recipe => Entry(recipe.Name, recipe.Number))),
         ("Technology", content.Technologies.Select(technology => Entry(technology.Name, technology.Number))),
         ("Structure", content.Structures.Select(structure => Entry(structure.Name, structure.Item.Number))),
+        ("Piece", content.Pieces.Select(piece => Entry(piece.Name, piece.Number))),
+        ("Plant", content.Plants.Select(plant => Entry(plant.Name, plant.Number))),
         ("Entity", manifest.EntityTypes.Select(type => Entry(type.Name, type.Number))),
     ];
 

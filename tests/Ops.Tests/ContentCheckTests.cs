@@ -2,6 +2,7 @@ using System.Text;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Ops.Tests.Backups;
+using PlanetarySurvival.Ops.Tests.Pieces;
 using PlanetarySurvival.Ops.Tests.Structures;
 using PlanetarySurvival.Storage;
 
@@ -48,6 +49,42 @@ public sealed class ContentCheckTests(BackedUpWorld worlds) : IClassFixture<Back
         await world.ScalarAsync("INSERT INTO players (player, epoch, session, inventory, updated_at) VALUES (1, 1, 1, '', now())");
         await world.ScalarAsync("UPDATE players SET mail_number = 5");
         Assert.Contains("Removes item 256", (await CheckAsync(world, [.. "{}"u8])).Output);
+    }
+
+    [Fact]
+    public async Task A_piece_cannot_go_while_one_is_stored_and_a_plant_not_once_it_grows()
+    {
+        await using var world = await LitteredWorld.FillAsync(await worlds.CreateAsync());
+        var floorsOnly = Encoding.UTF8.GetBytes($$"""{ "pieces": [{{BuiltWorld.FloorKind}}] }""");
+        var floors = BuiltWorld.Row(LitteredWorld.Ben, 100, 100, 3);
+
+        Assert.Matches(
+            "2 pieces and 1 plants.\nAdds piece 1 'floor'.\nAdds piece 32 'low wall'.\nAdds plant 1 'pine', which grows after .*\nGame",
+            (await CheckAsync(world, Encoding.UTF8.GetBytes(BuiltWorld.Json))).Output);
+
+        await world.BuildAsync(floors);
+        Assert.Matches(
+            "plants.\nRemoves piece 32 'low wall', .*\nRemoves plant 1 'pine', .*\nGame", (await CheckAsync(world, floorsOnly)).Output);
+
+        await world.BuildAsync([.. floors, BuiltWorld.WallOn(floors[0])]);
+        await world.ScalarAsync("UPDATE world_settings SET plants = 2");
+        Assert.Matches(
+            "world grows plant 1 'pine', which is missing from items.json.*\nThe world still uses piece 32 'low wall', which is missing",
+            (await CheckAsync(world, floorsOnly)).Errors);
+    }
+
+    [Theory]
+    [InlineData("side", "inside", "piece 32 'low wall' with the slot 'side', but items.json gives it 'inside'")]
+    [InlineData(": 40", ": 41", "habitat of plant 1 'pine' as \"40 per hectare.* has \"41 per hectare")]
+    [InlineData("low wall", "fence", "piece 32 as 'low wall', but items.json calls it 'fence'")]
+    public async Task A_changed_piece_or_plant_is_refused_with_one_cause(string before, string after, string cause)
+    {
+        await using var world = await LitteredWorld.FillAsync(await worlds.CreateAsync());
+        await world.BuildAsync();
+
+        var run = await CheckAsync(world, Encoding.UTF8.GetBytes(BuiltWorld.Json.Replace(before, after, StringComparison.Ordinal)));
+
+        Assert.Matches($@"\AGame servers would not start .*\n.*{cause}.*\n\z", run.Errors);
     }
 
     private static string Item(string name, string number = "256") => $$"""

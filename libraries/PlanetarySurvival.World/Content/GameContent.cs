@@ -88,9 +88,9 @@ public sealed class GameContent
         .. Recipes.Select(recipe => ("recipe", recipe.Number, recipe.Name)),
         .. Technologies.Select(technology => ("technology", technology.Number, technology.Name)),
         .. Pieces.Select(kind => ("piece", (int)kind.Number, kind.Name)),
-        .. Pieces.Select(kind => ("piece slot", (int)kind.Number, $"{kind.Name}: {kind.Slot}")),
+        .. Pieces.Select(kind => ("piece slot", (int)kind.Number, kind.Slot.ToString())),
         .. Plants.Select(kind => ("plant", (int)kind.Number, kind.Name)),
-        .. Plants.Select(kind => ("plant habitat", (int)kind.Number, $"{kind.Name}: {kind.Habitat}")),
+        .. Plants.Select(kind => ("plant habitat", (int)kind.Number, kind.Habitat)),
     ];
 
     /// <summary>

@@ -8,7 +8,7 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
-/// <summary>Which plants and pieces a world has, and which builds it accepts then, on a real PostgreSQL.</summary>
+/// <summary>Which plants a world has, and which builds it accepts then, on a real PostgreSQL.</summary>
 public sealed class WorldSceneryTests(WorldDatabase world) : IClassFixture<WorldDatabase>, IAsyncLifetime
 {
     private const ulong First = 1UL << 1;
@@ -16,7 +16,7 @@ public sealed class WorldSceneryTests(WorldDatabase world) : IClassFixture<World
 
     public async ValueTask InitializeAsync()
     {
-        string[] tables = ["world_settings", "world_content", "game_builds", "players", "region_journals", "region_chunks"];
+        string[] tables = ["world_settings", "world_content", "game_builds", "players", "region_journals"];
         if (PostgresServer.IsInstalled)
             await world.ExecuteAsync(string.Join(';', tables.Select(table => $"DELETE FROM {table}")));
     }
@@ -63,6 +63,16 @@ public sealed class WorldSceneryTests(WorldDatabase world) : IClassFixture<World
         Assert.Equal(
             ["The world grows plant 63 'tree 63', which is missing from this build of Forest. A plant that grows cannot be removed."],
             await Check(new Forest(1)).FindConflictsAsync(default));
+    }
+
+    [Fact]
+    public async Task A_build_that_would_move_the_plants_is_refused()
+    {
+        await StartAsync(new Forest(1));
+
+        var conflicts = await Check(new Forest(1) { PerHectare = 20 }).FindConflictsAsync(default);
+
+        Assert.Contains("habitat of plant 1 'tree 1'", Assert.Single(conflicts), StringComparison.Ordinal);
     }
 
     private async Task<HostedGame> StartAsync(IGame game)

@@ -71,6 +71,14 @@ namespace CookbookGame
         public const int Wall = 131;
     }
 
+    public static class PieceNumber
+    {
+    }
+
+    public static class PlantNumber
+    {
+    }
+
     public static class EntityNumber
     {
         public const int Target = 1;

@@ -64,6 +64,14 @@ namespace Game7SeasGame
         public const int Conveyor = 40;
     }
 
+    public static class PieceNumber
+    {
+    }
+
+    public static class PlantNumber
+    {
+    }
+
     public static class EntityNumber
     {
     }

@@ -26,6 +26,7 @@ namespace SurvivalGame
         public const int Spear = 257;
         public const int Chitin = 258;
         public const int Armour = 259;
+        public const int Wood = 260;
     }
 
     public static class RecipeNumber
@@ -66,6 +67,22 @@ namespace SurvivalGame
         public const int Constructor = 39;
         public const int Conveyor = 40;
         public const int Door = 128;
+    }
+
+    public static class PieceNumber
+    {
+        public const int Foundation = 1;
+        public const int Floor = 2;
+        public const int Wall = 3;
+        public const int Doorway = 4;
+        public const int Window = 5;
+        public const int Stairs = 6;
+        public const int Roof = 7;
+    }
+
+    public static class PlantNumber
+    {
+        public const int Pine = 1;
     }
 
     public static class EntityNumber

@@ -42,6 +42,7 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         new(PlayersSql.ByExperience, [10], Rows: 40),
         new(FencesSql.IsHeld, [Cell, 1L, Login]),
         new(FencesSql.Read, [Cells]),
+        new(WorldSettingsSql.Plants, []),
 
         // Checkpoints.
         new(CheckpointsSql.ReadBodies, [Cells], Rows: 50),
@@ -101,6 +102,8 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         new(CheckpointsSql.BodiesOfOwner, [Player, "777"]),
         new(CheckpointsSql.StructuresOfOwner, ["777"]),
         new(RemovalsSql.Waiting, [new[] { 999L }]),
+        new(ChunksSql.SceneryBetween, [Cell, 0L, 9999L]),
+        new(ChunksSql.SceneryAmong, [Cell, new[] { 10 * Cell }]),
     ];
 
     [Fact]
