@@ -27,7 +27,7 @@ internal static class StorageLimits
     /// <summary>Ended transfers in one statement batch.</summary>
     public const int TransfersBatchMax = 256;
 
-    /// <summary>Structure events that wait to be written, about 250 bytes each; more are lost.</summary>
+    /// <summary>Structure events that wait to be written, about 250 bytes each; more are lost. Pieces have as many again.</summary>
     public const int StructureEventsQueuedMax = 32_768;
 
     /// <summary>Structure events that one transaction writes or deletes.</summary>

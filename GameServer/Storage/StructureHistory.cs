@@ -10,7 +10,8 @@ namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>
 /// Writes <see cref="StructureEvent"/>s to <c>structure_events</c> once a second, and deletes old ones. A batch that fails is repeated. Events that find the
-/// queue full, or are unwritten when the server stops, are counted and logged.
+/// queue full, or are unwritten when the server stops, are counted and logged. Those of pieces, which come in thousands, have a queue of
+/// their own and are written last.
 /// </summary>
 internal sealed partial class StructureHistory(
     NpgsqlDataSource database, MigrationGate migrations, IOptions<HistoryOptions> options, ServerMetrics metrics, TimeProvider time,
@@ -20,6 +21,7 @@ internal sealed partial class StructureHistory(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly BoundedQueue<StructureEvent> _queue = new(StorageLimits.StructureEventsQueuedMax);
+    private readonly BoundedQueue<StructureEvent> _pieceQueue = new(StorageLimits.StructureEventsQueuedMax);
     private readonly List<StructureEvent> _batch = [];
     private long _lost;
     private bool _isFailing;
@@ -28,7 +30,7 @@ internal sealed partial class StructureHistory(
     /// <summary>Queues an event. Called by the tick thread.</summary>
     public void Add(StructureEvent happened)
     {
-        if (!_queue.TryEnqueue(happened))
+        if (!(happened.IsOfPiece ? _pieceQueue : _queue).TryEnqueue(happened))
             Interlocked.Increment(ref _lost);
     }
 
@@ -72,13 +74,14 @@ internal sealed partial class StructureHistory(
         {
             _deleteAt = DateTimeOffset.MaxValue;
             await FlushAsync(CancellationToken.None);
-            ReportLost(_batch.Count + _queue.Count);
+            ReportLost(_batch.Count + _queue.Count + _pieceQueue.Count);
         }
     }
 
     private bool FillBatch()
     {
-        while (_batch.Count < StorageLimits.StructureEventsBatchMax && _queue.TryDequeue(out var happened))
+        while (_batch.Count < StorageLimits.StructureEventsBatchMax &&
+            (_queue.TryDequeue(out var happened) || _pieceQueue.TryDequeue(out happened)))
             _batch.Add(happened);
         return _batch.Count > 0;
     }
@@ -115,7 +118,8 @@ internal sealed partial class StructureHistory(
     private static NpgsqlBatchCommand Save(StructureEvent happened) => Commands.ForBatch(
         StructureEventsSql.Save, Guid.NewGuid(), (long)happened.Player.Value, (long)happened.PlayerEpoch, (long)happened.Input, (int)happened.Kind,
         (long)happened.Owner.Value, (long)happened.Structure, (int)happened.Type.Number, happened.Place.X * MetresPerUnit,
-        happened.Place.Y * MetresPerUnit, happened.Place.Z * MetresPerUnit, PlayerTable.Bytes(happened.Items), happened.At.UtcDateTime);
+        happened.Place.Y * MetresPerUnit, happened.Place.Z * MetresPerUnit, PlayerTable.Bytes(happened.Items), happened.At.UtcDateTime,
+        happened.IsOfPiece);
 
     private static partial class Log
     {

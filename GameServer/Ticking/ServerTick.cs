@@ -110,7 +110,7 @@ internal sealed class ServerTick(
             metrics.TransferEnded(arrived: false, milliseconds: 0);
         if (occurred is Expired expired)
             metrics.Expired(expired.Name, expired.Count, expired.IsItem);
-        if (occurred is not (HandlerFailed { IsRepeat: true } or TransferFailed or Expired))
+        if (occurred is not (HandlerFailed { IsRepeat: true } or TransferFailed or Expired or StructureEvent { IsOfPiece: true }))
             chronicle.Add(occurred);
         if (occurred is HandlerFailed failed)
             metrics.HandlerFailed(failed.Handler);

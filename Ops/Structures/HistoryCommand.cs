@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Structures;
 
-/// <summary><c>ops history</c>: who built, emptied, dismantled or destroyed structures.</summary>
+/// <summary><c>ops history</c>: who built, emptied, dismantled or destroyed structures and pieces.</summary>
 internal static class HistoryCommand
 {
     private const int TopDefault = 50;
@@ -16,7 +17,7 @@ internal static class HistoryCommand
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
         var by = new Option<string?>("--by") { Description = "Only what this player did: a name or id." };
-        var owner = new Option<string?>("--owner") { Description = "Only this player's structures: a name or id." };
+        var owner = new Option<string?>("--owner") { Description = "Only this player's structures and pieces: a name or id." };
         var action = new Option<StructureAction?>("--action")
         {
             Description = "Only this action.",
@@ -29,12 +30,17 @@ internal static class HistoryCommand
         };
         var top = new Option<int?>("--top")
         {
-            Description = $"The number of events, at most {TopMax}. Defaults to {TopDefault}.",
+            Description = $"The number of events of structures, and of pieces, at most {TopMax}. Defaults to {TopDefault}.",
             CustomParser = result => Arguments.Whole(result, 1, TopMax),
         };
-        var command = new Command("history", "Shows who built, emptied, dismantled or destroyed structures, newest first.")
+        var only = new Option<HistorySubject?>("--only")
         {
-            Places.Near, Places.Radius, by, owner, action, before, top, Database.Option, Showing.Json,
+            Description = "Only structures, or only pieces.",
+            CustomParser = result => Arguments.Name<HistorySubject>(result),
+        };
+        var command = new Command("history", "Shows who built, emptied, dismantled or destroyed structures and pieces, newest first.")
+        {
+            Places.Near, Places.Radius, by, owner, action, only, before, top, Database.Option, Showing.Json,
         };
         return command.Running(errors, async (parsed, cancellation) =>
         {
@@ -50,26 +56,39 @@ internal static class HistoryCommand
                 Near = near,
             };
             await using var connection = await database.OpenConnectionAsync(cancellation);
-            var events = await search.RunAsync(connection, cancellation);
-            output.Show(parsed, await NameAsync(events, world, cancellation), Table);
-            if (events.Count == search.Top)
-                errors.Say($"These are the newest {search.Top} events. --top and --before show more.");
+            var entries = new List<HistoryEntry>();
+            foreach (var subject in parsed.GetValue(only) is { } one ? [one] : Enum.GetValues<HistorySubject>())
+            {
+                var ofPieces = subject == HistorySubject.Pieces;
+                var events = await (search with { OfPieces = ofPieces }).RunAsync(connection, cancellation);
+                entries.AddRange(await NameAsync(events, ofPieces, world, cancellation));
+            }
+
+            output.Show<IReadOnlyList<HistoryEntry>>(parsed, [.. entries.OrderByDescending(entry => entry.At)], Tables);
+            foreach (var (ofPieces, _) in entries.CountBy(entry => entry.IsPiece).Where(list => list.Value == search.Top))
+                errors.Say($"These are the newest {search.Top} events{(ofPieces ? " of pieces" : "")}. --top and --before show more.");
         });
     }
 
-    private static async Task<IReadOnlyList<HistoryEntry>> NameAsync(List<StoredStructureEvent> events, WorldLookup world, CancellationToken cancellation)
+    private static async Task<IReadOnlyList<HistoryEntry>> NameAsync(
+        List<StoredStructureEvent> events, bool ofPieces, WorldLookup world, CancellationToken cancellation)
     {
         var names = await world.PlayerNamesAsync(events.SelectMany(one => new[] { one.Owner, one.Player ?? one.Owner }), cancellation);
         return events.ConvertAll(one => new HistoryEntry(
-            one.At, one.Player is { } player ? Name(player) : null, one.Action.ToString().ToLowerInvariant(), world.ContentName(one.StructureType),
-            $"{one.Structure:x16}", Name(one.Owner), one.Place, [.. one.Items.Select(item => new HistoryItem(world.ContentName(item.Item), item.Units))]));
+            one.At, one.Player is { } player ? Name(player) : null, one.Action.ToString().ToLowerInvariant(),
+            ofPieces ? world.PieceName(one.StructureType) : world.ContentName(one.StructureType), $"{one.Structure:x16}", Name(one.Owner),
+            one.Place, [.. one.Items.Select(item => new HistoryItem(world.ContentName(item.Item), item.Units))], ofPieces));
 
         string Name(long player) => player == 0 ? "(the game)" : names.GetValueOrDefault(player) ?? $"{player:x16}";
     }
 
-    private static Table Table(IReadOnlyList<HistoryEntry> entries)
+    private static Rows Tables(IReadOnlyList<HistoryEntry> entries) => entries.Count == 0
+        ? new Rows(Table(entries, ofPieces: false))
+        : new Rows(entries.GroupBy(entry => entry.IsPiece).OrderBy(list => list.Key).Select(list => Table(list, list.Key)));
+
+    private static Table Table(IEnumerable<HistoryEntry> entries, bool ofPieces)
     {
-        var table = Cells.New("Time (UTC)", "Player", "Action", "Structure", "Owner", "Place", "Items");
+        var table = Cells.New("Time (UTC)", "Player", "Action", ofPieces ? "Piece" : "Structure", "Owner", "Place", "Items");
         foreach (var entry in entries)
         {
             table.AddRow(
@@ -84,6 +103,13 @@ internal static class HistoryCommand
 
 /// <summary>An event with names. Of a deleted player, <c>Player</c> is null and <c>Owner</c> is the id.</summary>
 internal sealed record HistoryEntry(
-    DateTime At, string? Player, string Action, string Type, string Structure, string Owner, PlayerPlace Place, IReadOnlyList<HistoryItem> Items);
+    DateTime At, string? Player, string Action, string Type, string Structure, string Owner, PlayerPlace Place, IReadOnlyList<HistoryItem> Items,
+    [property: JsonPropertyName("isPiece")] bool IsPiece);
 
 internal sealed record HistoryItem(string Name, uint Units);
+
+internal enum HistorySubject
+{
+    Structures,
+    Pieces,
+}

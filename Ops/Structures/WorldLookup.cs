@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Ops.Structures;
 /// <summary>Translates between the numbers in a world's tables and the names that operators use.</summary>
 internal sealed class WorldLookup(
     NpgsqlDataSource database, Dictionary<(int Number, bool IsEntity), string> content, Dictionary<int, string> messages,
-    GameSchema schema)
+    Dictionary<int, string> pieces, GameSchema schema)
 {
     /// <summary>The components of all builds that the world has run.</summary>
     public GameSchema Schema => schema;
@@ -22,12 +22,16 @@ internal sealed class WorldLookup(
         var content = await database.ReadRowsAsync(
             WorldSettingsSql.Content, [], row => (Kind: row.GetString(0), Number: row.GetInt32(1), Name: row.GetString(2)), cancellation);
         var messages = content.Where(entry => entry.Kind == "message").ToDictionary(entry => entry.Number, entry => entry.Name);
+        var pieces = content.Where(entry => entry.Kind == "piece").ToDictionary(entry => entry.Number, entry => entry.Name);
         return new WorldLookup(database, content.Where(entry => entry.Kind is "item" or "structure" or "entity type")
-            .ToDictionary(entry => (entry.Number, entry.Kind == "entity type"), entry => entry.Name), messages, new GameSchema(content));
+            .ToDictionary(entry => (entry.Number, entry.Kind == "entity type"), entry => entry.Name),
+            messages, pieces, new GameSchema(content));
     }
 
     /// <summary>The name of an item or structure type, or its number if the world no longer has it.</summary>
     public string ContentName(int number, bool isEntity = false) => content.GetValueOrDefault((number, isEntity)) ?? $"#{number}";
+
+    public string PieceName(int number) => pieces.GetValueOrDefault(number) ?? $"#{number}";
 
     public string MessageName(int number) => messages.GetValueOrDefault(number) ?? $"#{number}";
 

@@ -30,6 +30,9 @@ public sealed record SchemaStep(string Program, int Number)
     /// <summary><c>world_settings.plants</c>, and the plants in <c>server_games</c>.</summary>
     public static readonly SchemaStep Plants = new("GameServer", 26);
 
+    /// <summary><c>structure_events.is_piece</c>.</summary>
+    public static readonly SchemaStep PieceEvents = new("GameServer", 27);
+
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

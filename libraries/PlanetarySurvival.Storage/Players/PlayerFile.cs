@@ -41,6 +41,9 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
     /// <summary>What the player built, emptied, dismantled or destroyed while the history was kept, newest first.</summary>
     public IReadOnlyList<PlayerStructureEvent> History { get; init; } = [];
 
+    /// <summary>The same for pieces.</summary>
+    public IReadOnlyList<PlayerPieceEvent> PieceHistory { get; init; } = [];
+
     /// <summary>The reports that the player has made, newest first. Those about it are left out, to protect the reporters.</summary>
     public IReadOnlyList<FiledReport> Reports { get; init; } = [];
 
@@ -120,6 +123,12 @@ public sealed record PlayerStructure(int Kind, PlayerPlace Place);
 
 /// <summary>Something that the player did to a structure, and the items involved.</summary>
 public sealed record PlayerStructureEvent(DateTime At, string Action, PlayerStructure Structure, IReadOnlyList<PlayerItem> Items);
+
+/// <summary>A piece: the name of its kind, and its centre.</summary>
+public sealed record PlayerPiece(string Name, PlayerPlace Place);
+
+/// <summary>Something that the player did to a piece.</summary>
+public sealed record PlayerPieceEvent(DateTime At, string Action, PlayerPiece Piece);
 
 [JsonSourceGenerationOptions(
     JsonSerializerDefaults.Web, WriteIndented = true, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]

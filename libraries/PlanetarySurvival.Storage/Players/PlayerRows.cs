@@ -66,7 +66,8 @@ public static class PlayerRows
         if (await SchemaStep.StructureEvents.IsAppliedAsync(connection, cancellation))
         {
             var events = await new StructureEventSearch(EventsMax) { Player = player }.RunAsync(connection, cancellation);
-            file = file with { History = events.ConvertAll(Event) };
+            var ofPieces = await ReadPieceEventsAsync(connection, player, cancellation);
+            file = file with { History = events.ConvertAll(Event), PieceHistory = ofPieces };
         }
 
         if (await SchemaStep.Reports.IsAppliedAsync(connection, cancellation))
@@ -84,6 +85,17 @@ public static class PlayerRows
             Mail = await ReadAsync(connection, MailSql.OfPlayer, player, StoredMail.Read, cancellation),
             State = extensions is [var extension] ? WithExtension(file.State!, extension) : file.State,
         };
+    }
+
+    private static async Task<List<PlayerPieceEvent>> ReadPieceEventsAsync(
+        NpgsqlConnection connection, long player, CancellationToken token)
+    {
+        var events = await new StructureEventSearch(EventsMax) { Player = player, OfPieces = true }.RunAsync(connection, token);
+        var names = (await connection.ReadRowsAsync(WorldSettingsSql.PieceNames, [], row => (row.GetInt32(0), row.GetString(1)), token))
+            .ToDictionary();
+        return events.ConvertAll(one => new PlayerPieceEvent(
+            one.At, one.Action.ToString().ToLowerInvariant(),
+            new PlayerPiece(names.GetValueOrDefault(one.StructureType) ?? $"#{one.StructureType}", one.Place)));
     }
 
     // See PlayerGameState: the mailbox cursor, a pending teleport and the last finished one come first.

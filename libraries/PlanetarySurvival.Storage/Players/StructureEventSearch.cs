@@ -6,6 +6,9 @@ namespace PlanetarySurvival.Storage;
 /// <param name="Top">The most events to return.</param>
 public sealed record StructureEventSearch(int Top)
 {
+    /// <summary>Searches the events of pieces instead. They are many, and would hide those of structures in a common list.</summary>
+    public bool OfPieces { get; init; }
+
     /// <summary>Who acted.</summary>
     public long? Player { get; init; }
 
@@ -24,7 +27,11 @@ public sealed record StructureEventSearch(int Top)
     /// <summary>Returns the events, newest first. Throws what the database throws.</summary>
     public async Task<List<StoredStructureEvent>> RunAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
-        var (sql, values) = Query();
+        var hasPieces = await SchemaStep.PieceEvents.IsAppliedAsync(connection, cancellation);
+        if (OfPieces && !hasPieces)
+            return [];
+
+        var (sql, values) = Query(hasPieces);
         await using var command = connection.Command(sql, values);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         var events = new List<StoredStructureEvent>();
@@ -39,10 +46,10 @@ public sealed record StructureEventSearch(int Top)
     }
 
     /// <summary>The query has only those conditions that are set, so that it can use their index.</summary>
-    private (string Sql, object[] Values) Query()
+    internal (string Sql, object[] Values) Query(bool hasPieces)
     {
         var values = new List<object>();
-        List<string> conditions = ["true"];
+        List<string> conditions = [hasPieces ? $"is_piece = {Value(OfPieces)}" : "true"];
         if (Player is { } player)
             conditions.Add($"player = {Value(player)}");
         if (Owner is { } owner)

@@ -32,6 +32,8 @@ public static class WorldSettingsSql
 
     public const string PlantNames = "SELECT number, name FROM world_content WHERE kind = 'plant'";
 
+    public const string PieceNames = "SELECT number, name FROM world_content WHERE kind = 'piece'";
+
     public const string ServerPlants = "SELECT incarnation, plant_numbers, plant_names FROM server_games WHERE plant_numbers IS NOT NULL";
 
     public const string HasPlayed = "SELECT EXISTS (SELECT 1 FROM players) OR EXISTS (SELECT 1 FROM region_journals)";

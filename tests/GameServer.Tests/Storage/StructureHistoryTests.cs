@@ -46,6 +46,21 @@ public sealed class StructureHistoryTests(WorldDatabase world) : IClassFixture<W
     }
 
     [Fact]
+    public async Task A_flood_of_pieces_leaves_room_for_a_structure()
+    {
+        await using var server = await StartAsync();
+        await world.ExecuteAsync("ALTER TABLE structure_events RENAME TO unavailable");
+
+        for (var input = 0u; input < StorageLimits.StructureEventsQueuedMax + 2 * StorageLimits.StructureEventsBatchMax; input++)
+            server.Get<StructureHistory>().Add(Event(player: 8, input + 1) with { IsOfPiece = true });
+        server.Get<StructureHistory>().Add(Event(player: 8, input: 0));
+        await world.ExecuteAsync("ALTER TABLE unavailable RENAME TO structure_events");
+
+        await Wait.UntilAsync(async () => await CountAsync(player: 8) > StorageLimits.StructureEventsQueuedMax, "all that was queued");
+        Assert.Equal(1, await world.ScalarAsync<long>("SELECT count(*) FROM structure_events WHERE player = 8 AND NOT is_piece"));
+    }
+
+    [Fact]
     public async Task Events_beyond_the_queue_are_counted_and_logged()
     {
         await using var server = await TestServer.StartAsync(ticks: false);

@@ -43,7 +43,7 @@ internal sealed class LargeWorld : IAsyncDisposable
         ("player_reports", $"n, n / 2, n, n * 7919 % {Rows}, 'cheats', {Date}"),
         ("player_report_lines", $"n, 0, n * 7919 % {Rows}, 'hello', {Date}"),
         ("authority_transfers", $"n, 1, 1, n / 2, 'a', 'b', 1, true, 1, {Date}"),
-        ("structure_events", $"{Id}, n / 2, 1, n, 1, n / 2, n, 32, n, 0, 0, '', {Date}"),
+        ("structure_events", $"{Id}, n / 2, 1, n, 1, n / 2, n, 32, n, 0, 0, '', {Date}, n % 500 > 0"),
         ("parcels (id, source, recipient, home, cell, due_at, state)",
             $"n, n / 50, n % 3 * 777, n % 2 * 77, n % 2 * 77, {Now - Day / 12} + n * 15485863 % {30 * Day}, repeat('x', 150)::BYTEA"),
         ("parcels (id, source, collected_at)", $"-n, n / 50, {Date}"),

@@ -102,6 +102,9 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         new(CheckpointsSql.BodiesOfOwner, [Player, "777"]),
         new(CheckpointsSql.StructuresOfOwner, ["777"]),
         new(RemovalsSql.Waiting, [new[] { 999L }]),
+        Search(new StructureEventSearch(10)),
+        Search(new StructureEventSearch(10) { OfPieces = true }),
+        new(WorldSettingsSql.PieceNames, []),
         new(ChunksSql.SceneryBetween, [Cell, 0L, 9999L]),
         new(ChunksSql.SceneryAmong, [Cell, new[] { 10 * Cell }]),
     ];
@@ -122,6 +125,12 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         }
 
         Assert.True(costly.Count == 0, string.Join('\n', costly));
+    }
+
+    private static Statement Search(StructureEventSearch search)
+    {
+        var (sql, values) = search.Query(hasPieces: true);
+        return new Statement(sql, values, Name: sql);
     }
 
     /// <summary>A statement with its values. <c>Rows</c> are those that it needs, if they are more than a few.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using PlanetarySurvival.Ops.Tests.Backups;
+using PlanetarySurvival.Ops.Tests.Pieces;
 using PlanetarySurvival.Storage;
 using static PlanetarySurvival.Ops.Tests.Structures.LitteredWorld;
 
@@ -36,6 +37,35 @@ public sealed class HistoryCommandTests(BackedUpWorld worlds) : IClassFixture<Ba
         Assert.Equal((0, ""), (before.Code, before.Errors));
         Assert.Matches(@"2026-12-31 12:03:00\W+Ben\W+destroyed\W+storage\W+Ada\W+-30,7990,5\W+640 soil", before.Output);
         Assert.Matches(@"\(deleted\)\W+built\W+storage\W+0000000000000002", after.Output);
+    }
+
+    [Fact]
+    public async Task Pieces_have_their_own_names_and_do_not_push_structures_out()
+    {
+        await using var world = await CreateAsync();
+        await world.BuildAsync();
+        for (var minute = 5; minute < 10; minute++)
+            await world.RecordAsync(minute, Ben, StructureAction.Destroyed, Ada, -30, 5, isPiece: true);
+
+        var both = await world.OpsAsync("history", "--top", "1");
+        var pieces = await world.OpsAsync("history", "--only", "pieces", "--json");
+        var file = JsonElement.Parse((await world.OpsAsync("player", "export", "Ben")).Output);
+
+        Assert.Matches(@"(?s)Structure.*12:04:00\W+Ben\W+built\W+storage.*Piece.*12:09:00\W+Ben\W+destroyed\W+low wall\W+Ada", both.Output);
+        Assert.Contains("newest 1 events of pieces", both.Errors, StringComparison.Ordinal);
+        Assert.Equal(5, JsonElement.Parse(pieces.Output).EnumerateArray().Count(one => one.GetProperty("isPiece").GetBoolean()));
+        Assert.Equal((3, 5), (file.GetProperty("history").GetArrayLength(), file.GetProperty("pieceHistory").GetArrayLength()));
+        Assert.Equal("low wall", file.GetProperty("pieceHistory")[0].GetProperty("piece").GetProperty("name").GetString());
+    }
+
+    [Fact]
+    public async Task A_backup_from_before_pieces_still_shows_its_history()
+    {
+        await using var world = await CreateAsync();
+        await world.ScalarAsync("ALTER TABLE structure_events DROP COLUMN is_piece");
+        await world.ScalarAsync("DELETE FROM schema_migration WHERE name = 'piece-events'");
+
+        Assert.Equal(4, JsonElement.Parse((await world.OpsAsync("history", "--json")).Output).GetArrayLength());
     }
 
     [Fact]

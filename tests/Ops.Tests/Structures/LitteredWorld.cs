@@ -53,14 +53,17 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
         new PlayerTable(Source, "game-server-0", _incarnation).SaveAsync(new SaveRegion(Region, 1, ++_checkpoint, []) { Entities = lumps }, default);
 
     /// <summary>Stores an event with 640 soil, <paramref name="minute"/> minutes after noon.</summary>
-    public Task RecordAsync(int minute, PlayerId player, StructureAction action, PlayerId owner, double x, double z)
+    public Task RecordAsync(int minute, PlayerId player, StructureAction action, PlayerId owner, double x, double z, bool isPiece = false)
     {
         var items = new Inventory();
         items[(int)Material.Soil] = 640;
         var at = new DateTime(2026, 12, 31, 12, minute, 0, DateTimeKind.Utc);
         return Source.ChangeRowsAsync(
             StructureEventsSql.Save,
-            [Guid.NewGuid(), (long)player.Value, 1L, (long)minute, (int)action, (long)owner.Value, 3L, 32, x, 7990.0, z, PlayerTable.Bytes(items), at],
+            [
+                Guid.NewGuid(), (long)player.Value, 1L, (long)minute, (int)action, (long)owner.Value, 3L, 32, x, 7990.0, z,
+                PlayerTable.Bytes(items), at, isPiece,
+            ],
             default);
     }
 
