@@ -62,7 +62,7 @@ internal sealed class PostOffice(NpgsqlDataSource database, HostedGame hosted, P
                 return known.SequenceEqual(content) ? Wire.PostOutcome.Repeated : Wire.PostOutcome.KeyInUse;
 
             await using var batch = new NpgsqlBatch(connection) { BatchCommands = { Commands.ForBatch(Add, request.Key, content) } };
-            ParcelTable.AddTo(batch, [StoredRows.RowOf(parcel)]);
+            ParcelRows.AddTo(batch, [StoredRows.RowOf(parcel)]);
             await batch.ExecuteNonQueryAsync(token);
             return Wire.PostOutcome.Accepted;
         }

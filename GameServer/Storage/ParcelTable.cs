@@ -1,40 +1,18 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
-/// <summary>Deposits, claims and forgets parcels (rule G11). Its methods throw what the database throws.</summary>
+/// <summary>Claims and forgets parcels (rule G11). Its methods throw what the database throws.</summary>
 internal sealed class ParcelTable(NpgsqlDataSource database)
 {
     /// <summary>Far longer than a save that has timed out can still be committed.</summary>
     private static readonly TimeSpan CollectedKeptFor = TimeSpan.FromHours(1);
 
     private long _cleanUpAt;
-
-    /// <summary>Adds what the parcels and receipts among a checkpoint's rows change in the table.</summary>
-    public static void AddTo(NpgsqlBatch batch, IEnumerable<EntitySave> rows)
-    {
-        var records = rows.Select(row => (Row: row, Record: StoredRows.ParcelOf(row))).Where(saved => saved.Record is not null)
-            .OrderBy(saved => saved.Row.Id).ToLookup(saved => saved.Record is Parcel);
-        if (records[true].Select(saved => (saved.Row, Parcel: (Parcel)saved.Record!)).ToArray() is [_, ..] parcels)
-        {
-            batch.BatchCommands.Add(Commands.ForBatch(
-                ParcelsSql.Deposit, Column(parcels, saved => (long)saved.Row.Id), Column(parcels, saved => (long)saved.Row.Cell.Packed),
-                Column(parcels, saved => saved.Parcel.Recipient.IsNone ? null : (long?)saved.Parcel.Recipient.Value),
-                Column(parcels, saved => Home(saved.Parcel.Cell)), Column(parcels, saved => (long)saved.Parcel.Cell.Packed),
-                Column(parcels, saved => saved.Parcel.DueAt), Column(parcels, saved => saved.Row.State!)));
-        }
-
-        if (records[false].Select(saved => saved.Row).ToArray() is [_, ..] receipts)
-        {
-            batch.BatchCommands.Add(Commands.ForBatch(
-                ParcelsSql.MarkCollected, Column(receipts, row => (long)row.Id), Column(receipts, row => (long)row.Cell.Packed)));
-        }
-    }
 
     /// <summary>One round trip if there is nothing to claim. One call at a time.</summary>
     public async Task<ILookup<RegionId, EntitySave>> CollectAsync(CollectParcels request, CancellationToken cancellation)
@@ -45,7 +23,7 @@ internal sealed class ParcelTable(NpgsqlDataSource database)
         probe.BatchCommands.Add(Commands.ForBatch(
             ParcelsSql.Recipients, request.Regions.SelectMany(region => region.Recipients).Select(id => (long)id).ToArray()));
         probe.BatchCommands.Add(Commands.ForBatch(
-            ParcelsSql.DueHomes, request.Regions.Select(region => Home(region.Region)).Distinct().ToArray(), request.Now));
+            ParcelsSql.DueHomes, request.Regions.Select(region => ParcelRows.Home(region.Region)).Distinct().ToArray(), request.Now));
         var found = await ReadAsync(probe, row => (ulong)row.GetInt64(0), cancellation);
         var recipients = found.Where(id => id.Statement == 0).Select(id => id.Row).ToHashSet();
 
@@ -53,7 +31,7 @@ internal sealed class ParcelTable(NpgsqlDataSource database)
         var collectors = new List<RegionId>();
         foreach (var region in request.Regions)
         {
-            var home = Home(region.Region);
+            var home = ParcelRows.Home(region.Region);
             foreach (var (recipient, count) in region.Shares(recipients))
                 Claim(region, ParcelsSql.ClaimForRecipient, (long)recipient, (long)count, home, (long)region.Cell.Packed, request.Now);
             if (found.Contains((1, (ulong)home)))
@@ -71,10 +49,6 @@ internal sealed class ParcelTable(NpgsqlDataSource database)
             claims.BatchCommands.Add(Commands.ForBatch(sql, values));
         }
     }
-
-    private static long Home(RegionId region) => (long)region.Around(0).Packed;
-
-    private static TValue[] Column<TRow, TValue>(TRow[] rows, Converter<TRow, TValue> value) => Array.ConvertAll(rows, value);
 
     private static async Task<List<(int Statement, T Row)>> ReadAsync<T>(
         NpgsqlBatch batch, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)

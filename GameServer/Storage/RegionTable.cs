@@ -56,7 +56,7 @@ internal static class RegionTable
                 there.Select(entity => entity.State!).ToArray(),
                 there.Select(entity => entity.DroppedBy.IsNone ? null : (long?)entity.DroppedBy.Value).ToArray(),
                 deadlines.Select(deadline => deadline.DueAt).ToArray(), deadlines.Select(deadline => deadline.ExpiresAt).ToArray()));
-            ParcelTable.AddTo(batch, there);
+            ParcelRows.AddTo(batch, there);
         }
     }
 

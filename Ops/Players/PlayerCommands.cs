@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Npgsql;
+using PlanetarySurvival.Ops.Pieces;
 using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
@@ -26,7 +28,8 @@ internal static class PlayerCommands
                 var player = await FindAsync(parsed, cancellation);
                 var file = await PlayerRows.ReadAsync(database, player, cancellation) ?? throw Unknown(parsed);
                 var structures = await StoredBody.StructuresOfAsync(database, player, cancellation);
-                output.Say((file with { Structures = structures.ConvertAll(body => new PlayerStructure(body.Type, body.Place)) }).ToJson());
+                file = file with { Structures = structures.ConvertAll(body => new PlayerStructure(body.Type, body.Place)) };
+                output.Say((file with { Pieces = await PiecesOfAsync(database, player, cancellation) }).ToJson());
             }),
             delete.Running(errors, async (parsed, cancellation) =>
             {
@@ -43,7 +46,8 @@ internal static class PlayerCommands
                 await Database.Of(parsed).NoteAsync($"delete the player {player:x16}", "", cancellation);
                 await PlayerDeletion.RunAsync(database, player, cancellation);
                 await AuditNames.ReplaceAsync(database, cancellation);
-                output.Say($"Deleted {parsed.GetRequiredValue(Name)}. The player's structures remain, under the player id {player:x16}.");
+                output.Say(
+                    $"Deleted {parsed.GetRequiredValue(Name)}. The player's structures and pieces remain, under the player id {player:x16}.");
             }),
         };
 
@@ -59,6 +63,16 @@ internal static class PlayerCommands
                 if (problems.Count > 0)
                     throw new CommandException(ExitCode.Refused, string.Join('\n', problems));
             });
+    }
+
+    private static async Task<List<PlayerPiece>> PiecesOfAsync(NpgsqlDataSource database, long player, CancellationToken cancellation)
+    {
+        if (!await database.RunSerializableAsync(SchemaStep.Plants.IsAppliedAsync, cancellation) ||
+            await WorldLookup.OpenAsync(database, SchemaStep.Plants, cancellation) is not { HasPieces: true } world)
+            return [];
+
+        var found = await new PieceSearch { Builder = player }.RunAsync(database, cancellation);
+        return found.Selected.ConvertAll(piece => new PlayerPiece(world.PieceName(piece.Kind), PieceSearch.PlaceOf(piece.Centre)));
     }
 
     private static async Task<long> FindAsync(ParseResult parsed, CancellationToken cancellation) => (long?)await Database.Of(parsed).ReadAsync(

@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Ops.Structures;
 /// <summary>How a command line names bodies by id and by type.</summary>
 internal static partial class BodySelection
 {
-    public static Option<string?> Type { get; } = new("--type") { Description = "Only this type of entity or structure, such as sheep." };
+    public static Option<string?> Type { get; } = new("--type") { Description = "Only this type, such as sheep or storage." };
 
     /// <summary>Logs put the word "entity" before an id, and a shell splits the two.</summary>
     public static long? ParseId(ArgumentResult result) =>

@@ -1,12 +1,14 @@
 using System.CommandLine;
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Ops.Pieces;
 using PlanetarySurvival.Storage;
+using PlanetarySurvival.World.Pieces;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Structures;
 
-/// <summary><c>ops remove</c>: stores removal orders for structures, item drops and entities. Game servers carry them out.</summary>
+/// <summary><c>ops remove</c>: stores removal orders for structures, pieces, item drops and entities. Game servers carry them out.</summary>
 internal static class RemoveCommand
 {
     private const int IdsPerStatement = 1000;
@@ -20,13 +22,13 @@ internal static class RemoveCommand
 
     private static readonly Option<BodyKind?> Only = new("--only")
     {
-        Description = "Removes only structures, item drops, or the game's entities. Entities are otherwise left alone.",
+        Description = "Removes only structures, pieces, item drops, or the game's entities. Entities are otherwise left alone.",
         CustomParser = result => Arguments.Name<BodyKind>(result),
     };
 
     private static readonly Option<long?> Id = new("--id")
     {
-        Description = "Removes this entity, structure or item drop.",
+        Description = "Removes this entity, structure, piece or item drop.",
         Arity = ArgumentArity.OneOrMore,
         AllowMultipleArgumentsPerToken = true,
         CustomParser = BodySelection.ParseId,
@@ -42,7 +44,7 @@ internal static class RemoveCommand
 
     private static readonly Option<TimeSpan?> Unchanged = new("--unchanged")
     {
-        Description = "Only what has not moved or changed for so long, such as 30d.",
+        Description = "Only what has not moved or changed for so long, such as 30d. Pieces are left alone.",
         CustomParser = Arguments.Duration,
     };
 
@@ -58,7 +60,7 @@ internal static class RemoveCommand
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var command = new Command("remove", "Removes structures, item drops or entities. Without --yes it only lists them.")
+        var command = new Command("remove", "Removes structures, pieces, item drops or entities. Without --yes it only lists them.")
         {
             Id, BodySelection.Type, Owner, Ownerless, Only, Abandoned, Unchanged, Region, Places.Near, Places.Radius, Yes,
             Waiting.Option, Database.Option,
@@ -74,16 +76,25 @@ internal static class RemoveCommand
             if (parsed.GetValue(Only) is { } only && only != search.Kind)
                 throw new CommandException(ExitCode.Usage, "That type is a structure, but --only asks for entities.");
 
-            var bodies = await search.RunAsync(database, cancellation);
-            if (bodies.Count == 0)
+            if (search is { Kind: BodyKind.Pieces, Unchanged: not null })
+                throw new CommandException(ExitCode.Usage, "The world does not record when a piece has changed; use --abandoned.");
+
+            var bodies = search.Kind == BodyKind.Pieces ? [] : await search.RunAsync(database, cancellation);
+            var found = await FindPiecesAsync(database, search, world, cancellation);
+            var pieces = found.Selected;
+            if (bodies.Count + pieces.Count == 0)
             {
                 output.Say("Found nothing to remove.");
                 return;
             }
 
-            output.Show(Table(bodies, world));
+            output.Show(Table(bodies, pieces, world));
             if (!parsed.GetValue(Yes))
-                throw new CommandException(ExitCode.Usage, $"Nothing was removed. Removing {Count(bodies)} cannot be undone; pass --yes to confirm it.");
+            {
+                throw new CommandException(
+                    ExitCode.Usage,
+                    $"Nothing was removed. Removing {Count(bodies, pieces.Count)} cannot be undone; pass --yes to confirm it.");
+            }
 
             var did = search.Owner switch
             {
@@ -92,18 +103,50 @@ internal static class RemoveCommand
                 0 => "remove ownerless item drops",
                 var owner => $"remove property of the player {owner:x16}",
             };
-            await Database.Of(parsed).NoteAsync(did, Count(bodies) + Conditions(search, world), cancellation);
+            await Database.Of(parsed).NoteAsync(did, Count(bodies, pieces.Count) + Conditions(search, world), cancellation);
             foreach (var some in bodies.DistinctBy(body => body.Id).Chunk(IdsPerStatement))
             {
                 object[] values = [Array.ConvertAll(some, body => body.Id), Array.ConvertAll(some, body => body.Cell)];
                 await database.ChangeRowsAsync(RemovalsSql.Save, values, cancellation);
             }
 
-            var waiting = await Waiting.UntilAsync(parsed, () => StillStoredAsync(database, bodies, cancellation), left => left.Count == 0, cancellation);
-            output.Say($"Gone: {Count([.. bodies.Except(waiting)])}.");
-            if (waiting.Count > 0)
-                output.Say($"Waiting: {Count(waiting)}. They are removed as soon as a game server has their region open.");
+            if (pieces.Count > 0)
+                await PieceRemoval.OrderAsync(database, found, cancellation);
+
+            var (waiting, standing) = (bodies, pieces);
+            var left = await Waiting.UntilAsync(parsed, CountLeftAsync, count => count == 0, cancellation);
+            output.Say($"Gone: {Count([.. bodies.Except(waiting)], pieces.Count - standing.Count)}.");
+            if (left > 0)
+                output.Say($"Waiting: {Count(waiting, standing.Count)}. They are removed as soon as a game server has their region open.");
+
+            async Task<int> CountLeftAsync()
+            {
+                waiting = await StillStoredAsync(database, bodies, cancellation);
+                standing = await PieceRemoval.StillStoredAsync(database, standing, cancellation);
+                return waiting.Count + standing.Count;
+            }
+
+            string Count(List<StoredBody> some, int ofPieces) => pieces.Count == 0 ? CountBodies(some)
+                : $"{(bodies.Count == 0 ? "" : $"{CountBodies(some)}, and ")}{ofPieces} piece{(ofPieces == 1 ? "" : "s")}";
         });
+    }
+
+    private static async Task<FoundPieces> FindPiecesAsync(
+        NpgsqlDataSource database, BodySearch search, WorldLookup world, CancellationToken cancellation)
+    {
+        if (!world.HasPieces || search is not { Kind: null or BodyKind.Pieces, Owner: not 0, Unchanged: null })
+            return new FoundPieces([], []);
+
+        var pieces = new PieceSearch
+        {
+            Builder = search.Owner,
+            Kind = search.Type,
+            Id = search.Id,
+            Near = search.Near,
+            Region = search.Region,
+            Abandoned = search.Abandoned,
+        };
+        return await pieces.RunAsync(database, cancellation);
     }
 
     private static BodySearch SearchOf(ParseResult parsed)
@@ -123,9 +166,9 @@ internal static class RemoveCommand
         var mistake = search switch
         {
             { Owner: 0 } when hasOwner => "Pass only one of --owner NAME and --ownerless.",
-            { Owner: 0, Kind: BodyKind.Structures } => "--ownerless applies only to item drops.",
+            { Owner: 0, Kind: BodyKind.Structures or BodyKind.Pieces } => "--ownerless applies only to item drops.",
             { Abandoned: not null } and ({ Owner: 0 } or { Kind: BodyKind.Entities }) => "--abandoned needs an owner; use --unchanged.",
-            { Owner: 0 } or { Kind: BodyKind.Drops } when hasType => "--type applies only to entities and structures.",
+            { Owner: 0 } or { Kind: BodyKind.Drops } when hasType => "--type applies only to entities, structures and pieces.",
             { Id: null, Near: null, Region: null, Unchanged: null, Abandoned: null } when !hasOwner && !hasType =>
                 "Say what to remove, with --id, --type, --owner, --near, --region, --abandoned or --unchanged.",
             _ => null,
@@ -135,7 +178,7 @@ internal static class RemoveCommand
 
     private static string Conditions(BodySearch search, WorldLookup world) =>
         (search.Id is { } id ? $" with the id {id:x16}" : "") +
-        (search.Type is { } type ? $" of the type {world.ContentName(type, search.Kind == BodyKind.Entities)}" : "") +
+        (search.Type is { } type ? $" of the type {TypeName(search.Kind, type, world)}" : "") +
         (search.Near is var (centre, radius) ? FormattableString.Invariant($" within {radius} m of {centre}") : "") +
         (search.Region is { } region ? $" in region {region}" : "") +
         (search.Abandoned is { } absence ? $", abandoned for {absence}" : "") +
@@ -151,7 +194,10 @@ internal static class RemoveCommand
         return bodies.FindAll(body => stored.Contains(body.Id));
     }
 
-    private static string Count(List<StoredBody> bodies)
+    private static string TypeName(BodyKind? kind, int type, WorldLookup world) =>
+        kind == BodyKind.Pieces ? world.PieceName(type) : world.ContentName(type, isEntity: kind == BodyKind.Entities);
+
+    private static string CountBodies(List<StoredBody> bodies)
     {
         if (bodies is [{ Kind: BodyKind.Entities }, ..])
             return $"{bodies.Count} {(bodies.Count == 1 ? "entity" : "entities")}";
@@ -161,7 +207,7 @@ internal static class RemoveCommand
         return $"{structures} structure{(structures == 1 ? "" : "s")} and {drops} item drop{(drops == 1 ? "" : "s")}";
     }
 
-    private static Table Table(List<StoredBody> bodies, WorldLookup world)
+    private static Table Table(List<StoredBody> bodies, List<Piece> pieces, WorldLookup world)
     {
         var table = Cells.New("Kind", "Name", "Count", "One is at");
         foreach (var group in bodies.GroupBy(body => (body.Kind, body.Type)).OrderBy(group => group.Key))
@@ -169,8 +215,15 @@ internal static class RemoveCommand
             var (kind, type) = group.Key;
             table.AddRow(
                 Cells.Word(kind switch { BodyKind.Structures => "structure", BodyKind.Drops => "item drop", _ => "entity" }),
-                Cells.Word(world.ContentName(type, isEntity: kind == BodyKind.Entities)),
+                Cells.Word(TypeName(kind, type, world)),
                 Cells.Number((ulong)group.Count()), Cells.Word(group.First().Place.ToString()));
+        }
+
+        foreach (var group in pieces.GroupBy(piece => piece.Kind).OrderBy(group => group.Key))
+        {
+            table.AddRow(
+                Cells.Word("piece"), Cells.Word(world.PieceName(group.Key)), Cells.Number((ulong)group.Count()),
+                Cells.Word(PieceSearch.PlaceOf(group.First().Centre).ToString()));
         }
 
         return table;

@@ -71,4 +71,7 @@ internal enum BodyKind
     Structures,
     Drops,
     Entities,
+
+    /// <summary>Only in a selection: pieces are stored with their chunks.</summary>
+    Pieces,
 }

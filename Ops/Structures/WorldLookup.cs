@@ -13,6 +13,9 @@ internal sealed class WorldLookup(
     /// <summary>The components of all builds that the world has run.</summary>
     public GameSchema Schema => schema;
 
+    /// <summary>Whether a build with pieces has run. No chunk of another world has any.</summary>
+    public bool HasPieces => pieces.Count > 0;
+
     /// <summary>Reads the names of the world's items and structures. Refuses a database that lacks the migration which the command needs.</summary>
     public static async Task<WorldLookup> OpenAsync(NpgsqlDataSource database, SchemaStep needed, CancellationToken cancellation)
     {
@@ -35,17 +38,25 @@ internal sealed class WorldLookup(
 
     public string MessageName(int number) => messages.GetValueOrDefault(number) ?? $"#{number}";
 
-    /// <summary>The entity type or else the structure with a name. <see cref="BodyKind.Structures"/> skips the entity types.</summary>
+    /// <summary>
+    /// The entity type, or else the structure, or else the piece with a name. <see cref="BodyKind.Structures"/> skips the entity types, and
+    /// <see cref="BodyKind.Pieces"/> both.
+    /// </summary>
     public (BodyKind Kind, int Number) FindType(string name, BodyKind? only)
     {
         // An entity type is recorded with how it moves: "sheep (walking)".
         var types = content.Where(entry => entry.Key.IsEntity ? only != BodyKind.Structures : IsStructure(entry.Key.Number))
             .OrderByDescending(entry => entry.Key.IsEntity).ThenBy(entry => entry.Key.Number)
-            .Select(entry => (entry.Key, Name: entry.Key.IsEntity ? entry.Value[..entry.Value.LastIndexOf(" (")] : entry.Value)).ToList();
-        if (types.Find(type => type.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase)) is { Name: not null, Key: var found })
-            return (found.IsEntity ? BodyKind.Entities : BodyKind.Structures, found.Number);
+            .Select(entry => entry.Key.IsEntity
+                ? (Kind: BodyKind.Entities, entry.Key.Number, Name: entry.Value[..entry.Value.LastIndexOf(" (")])
+                : (Kind: BodyKind.Structures, entry.Key.Number, Name: entry.Value))
+            .Where(_ => only != BodyKind.Pieces).ToList();
+        if (only is null or BodyKind.Pieces)
+            types.AddRange(pieces.Select(piece => (BodyKind.Pieces, piece.Key, piece.Value)));
+        if (types.Find(type => type.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase)) is { Name: not null } found)
+            return (found.Kind, found.Number);
 
-        var known = string.Join(", ", types.Select(type => type.Name));
+        var known = types.Count == 0 ? "none" : string.Join(", ", types.Select(type => type.Name));
         throw new CommandException(ExitCode.Refused, $"The world has no such type. It has {known}.");
 
         static bool IsStructure(int number) => number is >= Inventory.ItemCount and < ItemId.BagMin;

@@ -50,6 +50,9 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
     /// <summary>The player's structures; null if they were not searched for.</summary>
     public IReadOnlyList<PlayerStructure>? Structures { get; init; }
 
+    /// <summary>The pieces that the player has built; null if they were not searched for.</summary>
+    public IReadOnlyList<PlayerPiece>? Pieces { get; init; }
+
     /// <summary>All of it as JSON.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, PlayerFileJson.Default.PlayerFile);
 }

@@ -6,9 +6,11 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Gateway.Friends;
+using PlanetarySurvival.Gateway.Games;
 using PlanetarySurvival.Gateway.Teleports;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Messages;
+using PlanetarySurvival.Ops.Tests.Pieces;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Storage;
@@ -37,6 +39,8 @@ public sealed class CockroachModerationTests
         await DirectAsync(database);
         await MailAsync(world);
         await RemoveAsync(world);
+        await PieceRemovalTests.RemoveAsync(world);
+        await AddPlantsAsync(database);
         await ParcelTableTests.ClaimAndForgetAsync(world);
         await StuckCommandTests.CancelAsync(world);
         await ReportAsync(world);
@@ -53,6 +57,21 @@ public sealed class CockroachModerationTests
         Assert.Equal(1L, await world.ScalarAsync("SELECT count(*) FROM mutes"));
         Assert.Equal(1, await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [DateTime.UtcNow.AddYears(99), 10L], default));
         await FencesTests.TakeOverAsync(database);
+    }
+
+    private static async Task AddPlantsAsync(NpgsqlDataSource database)
+    {
+        var incarnation = Guid.NewGuid();
+        int[] numbers = [63];
+        string[] names = ["fern"];
+        await database.ChangeRowsAsync(WorldSettingsSql.SaveServerGame, ["b", Guid.Empty, "Farm", "", numbers[..0], names[..0]], default);
+        await database.ChangeRowsAsync(WorldSettingsSql.SaveServerGame, ["a", incarnation, "Farm", "", numbers, names], default);
+        await using var connection = await database.OpenConnectionAsync();
+
+        await WorldPlants.AddAsync(connection, 1UL << 63, default);
+
+        var plant = Assert.Single(await PlantCensus.ReadAsync(connection, [("a", incarnation)], default));
+        Assert.Equal(("fern", true), (plant.Name, plant.Grows));
     }
 
     private static async Task ReportAsync(LitteredWorld world)

@@ -61,7 +61,7 @@ public sealed class RemoveCommandTests(BackedUpWorld worlds) : IClassFixture<Bac
     [InlineData("--region must be a region such as", "--region", "north")]
     [InlineData("--abandoned must be a duration with a unit", "--abandoned", "90")]
     [InlineData("--radius needs --near", "--owner", "ben", "--radius", "5")]
-    [InlineData("--only must be structures, drops or entities", "--owner", "ben", "--only", "all")]
+    [InlineData("--only must be structures, drops, entities or pieces", "--owner", "ben", "--only", "all")]
     [InlineData("--near must be x,y,z", "--ownerless", "--near", "1,2")]
     [InlineData("Player '; -- does not exist", "--owner", "'; --")]
     [InlineData("does not exist", "--owner", "")]
