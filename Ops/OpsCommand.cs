@@ -12,6 +12,7 @@ using PlanetarySurvival.Ops.Keys;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Messages;
 using PlanetarySurvival.Ops.Operators;
+using PlanetarySurvival.Ops.Pieces;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Smoke;
 using PlanetarySurvival.Ops.Structures;
@@ -42,6 +43,7 @@ internal static partial class OpsCommand
             ReportsCommand.Create(output, errors),
             ShowCommands.Create(output, errors),
             RemoveCommand.Create(output, errors),
+            PieceCommands.Create(output, errors),
             .. StuckCommands.Create(output, errors),
             .. PlayerCommands.Create(output, errors),
             KeyCommands.Create(output, errors),
@@ -58,7 +60,7 @@ internal static partial class OpsCommand
         // @everyone in free text, or @Ben as a name, is not the name of a response file.
         var parsing = new ParserConfiguration();
         if (args is not ["key", ..] &&
-            (args is ["show" or "reports", ..] ||
+            (args is ["show" or "reports" or "pieces", ..] ||
                 args.Any(word => word is
                     "say" or "post" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "give" or "history" or "remove")))
             parsing.ResponseFileTokenReplacer = null;

@@ -51,7 +51,7 @@ internal sealed class Blueprint
     {
         var text = new StringBuilder("# grid RIGHT UP FORWARD DEGREES, and then X Y Z TURN KIND for each of its pieces\n");
         var first = default(PieceGrid);
-        foreach (var grid in pieces.GroupBy(piece => piece.Grid).OrderByDescending(grid => grid.Count()).ThenBy(grid => grid.Key.Key))
+        foreach (var grid in GridsOf(pieces))
         {
             first ??= grid.Key;
             var offset = first.In(DoubleVector.From(grid.Key.Origin));
@@ -63,6 +63,10 @@ internal sealed class Blueprint
 
         return text.ToString();
     }
+
+    /// <summary>The grids of some pieces, in the order in which they are written.</summary>
+    public static IEnumerable<IGrouping<PieceGrid, Piece>> GridsOf(IEnumerable<Piece> pieces) =>
+        pieces.GroupBy(piece => piece.Grid).OrderByDescending(grid => grid.Count()).ThenBy(grid => grid.Key.Key);
 
     /// <summary>A heading in 1/65536 turn.</summary>
     public static ushort YawOf(double degrees) => (ushort)(long)Math.Round(degrees % 360 / 360 * 65536);
