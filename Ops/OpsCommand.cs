@@ -12,7 +12,6 @@ using PlanetarySurvival.Ops.Keys;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Messages;
 using PlanetarySurvival.Ops.Operators;
-using PlanetarySurvival.Ops.Pieces;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Smoke;
 using PlanetarySurvival.Ops.Structures;

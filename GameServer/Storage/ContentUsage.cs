@@ -11,7 +11,9 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
-/// <summary>Finds the content that stored players, entities, chunks and waiting mail refer to, even if this build does not know it.</summary>
+/// <summary>
+/// Finds the content that stored players, entities, chunks and waiting mail refer to, even if this build does not know it.
+/// </summary>
 internal sealed class ContentUsage(NpgsqlDataSource database, GameContent content)
 {
     // See EntityFormat.

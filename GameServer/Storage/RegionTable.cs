@@ -31,12 +31,8 @@ internal static class RegionTable
         {
             var id = (long)chunk.Chunk.Packed;
             batch.BatchCommands.Add(chunk.Delta is { } delta
-                ? Commands.ForBatch(
-                    """
-                    INSERT INTO region_chunks (region, chunk, stamp, delta) VALUES ($1, $2, $3, $4)
-                    ON CONFLICT (region, chunk) DO UPDATE SET stamp = excluded.stamp, delta = excluded.delta
-                    """, region, id, (long)chunk.Stamp, delta)
-                : Commands.ForBatch("DELETE FROM region_chunks WHERE region = $1 AND chunk = $2", region, id));
+                ? Commands.ForBatch(ChunksSql.Save, region, id, (long)chunk.Stamp, delta)
+                : Commands.ForBatch(ChunksSql.Delete, region, id));
         }
 
         if (save.IsRewrite)
@@ -68,7 +64,7 @@ internal static class RegionTable
         var made = await connection.ReadRowsAsync(
             "SELECT region FROM regions_made WHERE region = ANY($1)", [overlapping.Keys.ToArray()], row => overlapping[row.GetInt64(0)],
             cancellation);
-        var ids = await connection.ReadRowsAsync("SELECT chunk FROM region_chunks WHERE region = $1", [whole], row => row.GetInt64(0), cancellation);
+        var ids = await connection.ReadRowsAsync(ChunksSql.Ids, [whole], row => row.GetInt64(0), cancellation);
         ids.RemoveAll(id => request.Region.Level > 0 && ChunkId.TryUnpack((ulong)id, out var chunk) && chunk.Region(request.Region.Level) != request.Region);
 
         // A row with an invalid id is always read, so that it keeps the region closed.
@@ -98,9 +94,7 @@ internal static class RegionTable
 
     /// <summary>Reads the rows of the given chunks that exist.</summary>
     public static Task<List<ChunkEdits>> ReadChunksAsync(NpgsqlConnection connection, RegionId region, IEnumerable<long> ids, CancellationToken cancellation) =>
-        connection.ReadRowsAsync(
-            "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1 AND chunk = ANY($2)", [(long)region.Around(0).Packed, ids.ToArray()],
-            Chunk, cancellation);
+        connection.ReadRowsAsync(ChunksSql.Read, [(long)region.Around(0).Packed, ids.ToArray()], Chunk, cancellation);
 
     /// <summary>The values of <c>region_lumps.region</c> that belong to a region.</summary>
     public static long[] Inside(RegionId region) => [.. SharedSpace.Of(region).Where(id => id.Level >= region.Level).Select(id => (long)id.Packed)];

@@ -37,7 +37,8 @@ internal static class ContentCommands
                     await RefuseNewNamesAsync(path, content, Database.Find(parsed), cancellation);
 
                 output.Say(
-                    $"{path} is valid: {content.Items.Count} items, {content.Recipes.Count} recipes, {content.Technologies.Count} technologies" +
+                    $"{path} is valid: {content.Items.Count} items, {content.Recipes.Count} recipes, " +
+                    $"{content.Technologies.Count} technologies" +
                     (content.HasScenery
                         ? $", {content.Structures.Count} structures, {content.Pieces.Count} pieces and {content.Plants.Count} plants."
                         : $" and {content.Structures.Count} structures."));

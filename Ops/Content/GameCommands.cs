@@ -13,7 +13,7 @@ internal static class GameCommands
 
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var show = new Command("show", "Shows the game that the world runs, its plants, and the game that each game server was built with.");
+        var show = new Command("show", "Shows the game that the world runs, its plants, and what each game server was built with.");
         var name = new Argument<string>("game") { Description = "The game's name, as 'ops game show' prints it." };
         name.Validators.Add(given =>
         {

@@ -3,9 +3,9 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.Ops.Messages;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Messaging;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Pieces;
 
@@ -24,7 +24,9 @@ internal static class PieceRemoval
 
     public static async Task OrderAsync(NpgsqlDataSource database, FoundPieces found, CancellationToken cancellation)
     {
-        var now = (await StuckSearch.BeginAsync(database, default, cancellation)).RunningTime;
+        // Until a world has stored its running time, that is the time of day.
+        var clock = await database.ReadRowsAsync(WorldClockSql.Read, [], row => row.GetFieldValue<DateTimeOffset>(1), cancellation);
+        var now = clock.FirstOrDefault(DateTimeOffset.UtcNow).ToUnixTimeMilliseconds();
         await using var connection = await database.OpenConnectionAsync(cancellation);
         foreach (var orders in OrdersFor(found).Chunk(ParcelsPerStatement))
         {

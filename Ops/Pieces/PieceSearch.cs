@@ -1,6 +1,5 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Pieces;
 
@@ -19,7 +18,9 @@ internal sealed record PieceSearch
 
     public RegionId? Region { get; init; }
 
-    /// <summary>As <see cref="BodySearch.Abandoned"/>. For a clan's piece it must hold for all builders of that clan's pieces.</summary>
+    /// <summary>
+    /// For so long neither its builder nor a friend has played. For a clan's piece that must hold for all builders of that clan's pieces.
+    /// </summary>
     public TimeSpan? Abandoned { get; init; }
 
     public static PlayerPlace PlaceOf(WorldPosition place) => new(
@@ -53,7 +54,7 @@ internal sealed record PieceSearch
     {
         var owners = new HashSet<(long Builder, ulong Clan)>();
         await new ChunkScan(database, piece => owners.Add(((long)piece.Builder.Value, piece.Clan.Value))).EverywhereAsync(cancellation);
-        var builders = await BodySearch.AbsentAmongAsync(database, owners.Select(owner => owner.Builder), absence, cancellation);
+        var builders = await Ages.AbsentAmongAsync(database, owners.Select(owner => owner.Builder), absence, cancellation);
         var clans = owners.GroupBy(owner => owner.Clan, owner => owner.Builder).Where(clan => clan.All(builders.Contains));
         return (builders, [0, .. clans.Select(clan => clan.Key)]);
     }

@@ -47,7 +47,8 @@ internal static class PlayerCommands
                 await PlayerDeletion.RunAsync(database, player, cancellation);
                 await AuditNames.ReplaceAsync(database, cancellation);
                 output.Say(
-                    $"Deleted {parsed.GetRequiredValue(Name)}. The player's structures and pieces remain, under the player id {player:x16}.");
+                    $"Deleted {parsed.GetRequiredValue(Name)}. " +
+                    $"The player's structures and pieces remain, under the player id {player:x16}.");
             }),
         };
 

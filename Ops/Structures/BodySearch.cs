@@ -37,13 +37,13 @@ internal sealed record BodySearch
 
     public async Task<List<StoredBody>> RunAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
-        var changedBefore = Unchanged is { } age ? await CutoffAsync(database, age, cancellation) : default;
+        var changedBefore = Unchanged is { } age ? await Ages.CutoffAsync(database, age, cancellation) : default;
         var bodies = new List<StoredBody>();
         await ReadAsync(database, Add, cancellation);
         if (Abandoned is not { } absence)
             return bodies;
 
-        var absent = await AbsentAmongAsync(database, bodies.Select(body => body.Owner), absence, cancellation);
+        var absent = await Ages.AbsentAmongAsync(database, bodies.Select(body => body.Owner), absence, cancellation);
         return bodies.FindAll(body => absent.Contains(body.Owner));
 
         void Add(NpgsqlDataReader row)
@@ -53,20 +53,6 @@ internal sealed record BodySearch
                 bodies.Add(body with { Cell = row.GetInt64(0), State = KeepsState ? (byte[])row[2] : null });
         }
     }
-
-    /// <summary>Those owners who have not played for so long, and whose friends have not either. Never 0, which is nobody.</summary>
-    public static async Task<HashSet<long>> AbsentAmongAsync(
-        NpgsqlDataSource database, IEnumerable<long> owners, TimeSpan absence, CancellationToken cancellation)
-    {
-        var absent = owners.Where(owner => owner != 0).ToHashSet();
-        var since = await CutoffAsync(database, absence, cancellation);
-        foreach (var some in absent.Chunk(1000).ToArray())
-            absent.ExceptWith(await database.ReadRowsAsync(PlayersSql.ActiveAmong, [some, since], row => row.GetInt64(0), cancellation));
-        return absent;
-    }
-
-    private static async Task<DateTime> CutoffAsync(NpgsqlDataSource database, TimeSpan time, CancellationToken cancellation) =>
-        (await Retention.CutoffAsync(database, time, cancellation))?.UtcDateTime ?? DateTime.UnixEpoch;
 
     /// <summary>The cells, of all levels, that can hold the rows of a region or sphere; null if the search has neither.</summary>
     private IEnumerable<RegionId>? Cells()

@@ -103,8 +103,8 @@ internal static class HistoryCommand
 
 /// <summary>An event with names. Of a deleted player, <c>Player</c> is null and <c>Owner</c> is the id.</summary>
 internal sealed record HistoryEntry(
-    DateTime At, string? Player, string Action, string Type, string Structure, string Owner, PlayerPlace Place, IReadOnlyList<HistoryItem> Items,
-    [property: JsonPropertyName("isPiece")] bool IsPiece);
+    DateTime At, string? Player, string Action, string Type, string Structure, string Owner, PlayerPlace Place,
+    IReadOnlyList<HistoryItem> Items, [property: JsonPropertyName("isPiece")] bool IsPiece);
 
 internal sealed record HistoryItem(string Name, uint Units);
 

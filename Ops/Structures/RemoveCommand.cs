@@ -8,7 +8,9 @@ using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Structures;
 
-/// <summary><c>ops remove</c>: stores removal orders for structures, pieces, item drops and entities. Game servers carry them out.</summary>
+/// <summary>
+/// <c>ops remove</c>: stores removal orders for structures, pieces, item drops and entities. Game servers carry them out.
+/// </summary>
 internal static class RemoveCommand
 {
     private const int IdsPerStatement = 1000;

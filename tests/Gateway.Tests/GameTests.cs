@@ -113,7 +113,7 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
             .Where(line => line.StartsWith("INSERT INTO public.world_content", StringComparison.Ordinal));
         await fixture.ExecuteAsync($"DELETE FROM world_content; UPDATE world_settings SET game = 'Survival'; {string.Concat(released)}");
         Assert.Contains("' in the client, but missing in the world", await CompareAsync(), StringComparison.Ordinal);
-        var added = game.ClientSchema.Select(entry => $"('{entry.Kind}', {entry.Number}, '{entry.Name}')");
+        var added = game.ClientSchema.Select(entry => $"('{entry.Kind}', {entry.Number}, '{entry.Name.Replace("'", "''")}')");
         await fixture.ExecuteAsync($"INSERT INTO world_content VALUES {string.Join(", ", added)} ON CONFLICT DO NOTHING");
         Assert.Null(await CompareAsync());
         Assert.DoesNotContain((await login.GetGameAsync(default)).Content!, entry => entry.Name is "Hurt" or "Cause: Byte");

@@ -13,7 +13,7 @@ public static partial class CockroachSubset
     private static readonly HashSet<string> Functions =
     [
         "coalesce", "count", "encode", "gen_random_uuid", "generate_series", "greatest", "least", "length", "lower", "max", "md5", "min", "now",
-        "btrim", "pg_is_in_recovery", "row_number", "string_agg", "substring", "sum", "unnest", "upper", "version",
+        "btrim", "decode", "pg_is_in_recovery", "row_number", "string_agg", "substring", "sum", "unnest", "upper", "version",
 
         "all", "and", "any", "as", "by", "check", "conflict", "else", "exists", "from", "in", "key", "not", "on", "or", "over", "select", "set", "then",
         "lateral", "limit", "unique", "using", "values", "when", "where",

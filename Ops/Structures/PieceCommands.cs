@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text;
-using PlanetarySurvival.Ops.Structures;
+using PlanetarySurvival.Ops.Pieces;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Pieces;
 using PlanetarySurvival.World.Space;
@@ -8,7 +8,7 @@ using PlanetarySurvival.World.Structures;
 using Spectre.Console;
 using static System.FormattableString;
 
-namespace PlanetarySurvival.Ops.Pieces;
+namespace PlanetarySurvival.Ops.Structures;
 
 /// <summary><c>ops pieces export</c>: writes stored pieces as a blueprint.</summary>
 internal static class PieceCommands
