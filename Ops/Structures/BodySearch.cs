@@ -37,20 +37,14 @@ internal sealed record BodySearch
 
     public async Task<List<StoredBody>> RunAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
-        var changedBefore = Unchanged is { } age ? await CutoffAsync(age) : default;
+        var changedBefore = Unchanged is { } age ? await Ages.CutoffAsync(database, age, cancellation) : default;
         var bodies = new List<StoredBody>();
         await ReadAsync(database, Add, cancellation);
         if (Abandoned is not { } absence)
             return bodies;
 
-        HashSet<long> spared = [0];
-        var since = await CutoffAsync(absence);
-        foreach (var owners in bodies.Select(body => body.Owner).Distinct().Chunk(1000))
-            spared.UnionWith(await database.ReadRowsAsync(PlayersSql.ActiveAmong, [owners, since], row => row.GetInt64(0), cancellation));
-        return bodies.FindAll(body => !spared.Contains(body.Owner));
-
-        async Task<DateTime> CutoffAsync(TimeSpan time) =>
-            (await Retention.CutoffAsync(database, time, cancellation))?.UtcDateTime ?? DateTime.UnixEpoch;
+        var absent = await Ages.AbsentAmongAsync(database, bodies.Select(body => body.Owner), absence, cancellation);
+        return bodies.FindAll(body => absent.Contains(body.Owner));
 
         void Add(NpgsqlDataReader row)
         {

@@ -42,6 +42,7 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         new(PlayersSql.ByExperience, [10], Rows: 40),
         new(FencesSql.IsHeld, [Cell, 1L, Login]),
         new(FencesSql.Read, [Cells]),
+        new(WorldSettingsSql.Plants, []),
 
         // Checkpoints.
         new(CheckpointsSql.ReadBodies, [Cells], Rows: 50),
@@ -101,6 +102,11 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         new(CheckpointsSql.BodiesOfOwner, [Player, "777"]),
         new(CheckpointsSql.StructuresOfOwner, ["777"]),
         new(RemovalsSql.Waiting, [new[] { 999L }]),
+        Search(new StructureEventSearch(10)),
+        Search(new StructureEventSearch(10) { OfPieces = true }),
+        new(WorldSettingsSql.PieceNames, []),
+        new(ChunksSql.SceneryBetween, [Cell, 0L, 9999L]),
+        new(ChunksSql.SceneryAmong, [Cell, new[] { 10 * Cell }]),
     ];
 
     [Fact]
@@ -119,6 +125,12 @@ public sealed class QueryPlanTests(ITestOutputHelper output)
         }
 
         Assert.True(costly.Count == 0, string.Join('\n', costly));
+    }
+
+    private static Statement Search(StructureEventSearch search)
+    {
+        var (sql, values) = search.Query(hasPieces: true);
+        return new Statement(sql, values, Name: sql);
     }
 
     /// <summary>A statement with its values. <c>Rows</c> are those that it needs, if they are more than a few.</summary>
