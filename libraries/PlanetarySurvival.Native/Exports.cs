@@ -189,6 +189,28 @@ internal static class Exports
     public static Status Raycast(ulong client, Pointer<TerrainRay> ray, Pointer<TerrainHit> hit) =>
         Call(client, (ray, hit), static (c, a) => c.Raycast(a.ray.Value("ray"), out a.hit.Value("hit")));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_boxes")]
+    public static Status GetBoxes(
+        ulong client, SceneryKind kind, int number, Pointer<SceneryBox> array, uint capacity, Pointer<uint> count) =>
+        Call(client, (kind, number, output: new Output<SceneryBox>(array, capacity, count)),
+            static (c, a) => c.GetBoxes(a.kind, a.number, a.output));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_batch")]
+    public static Status GetBatch(
+        ulong client, uint number, Pointer<Batch> batch, Pointer<BatchInstance> array, uint capacity, Pointer<uint> count) =>
+        Call(client, (number, batch, output: new Output<BatchInstance>(array, capacity, count)),
+            static (c, a) => c.GetBatch(a.number, out a.batch.Value("batch"), a.output));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_point_at")]
+    public static Status PointAt(ulong client, Pointer<Vec3> from, Pointer<Vec3> direction, Pointer<SceneryTarget> target) =>
+        Call(client, (from, direction, target),
+            static (c, a) => c.PointAt(a.from.Value("from"), a.direction.Value("direction"), out a.target.Value("target")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_site")]
+    public static Status GetSite(ulong client, int number, Pointer<Vec3> from, Pointer<Vec3> direction, Pointer<Site> site) =>
+        Call(client, (number, from, direction, site),
+            static (c, a) => c.GetSite(a.number, a.from.Value("from"), a.direction.Value("direction"), out a.site.Value("site")));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_next_event")]
     public static Status NextEvent(ulong client, Pointer<ClientEvent> next) =>
         Call(client, next, static (c, next) => c.NextEvent(out next.Value("event")));

@@ -44,6 +44,7 @@ internal sealed partial class NativeClient
             ActKind.Instruct => client.Instruct(target, RecipeOf(action.Number), hand),
             ActKind.Strike => client.Strike(target, hand),
             ActKind.Mend => client.Mend(target, hand),
+            >= ActKind.PlacePiece and <= ActKind.Harvest => ActOnScenery(action, place, hand),
             _ => throw new ArgumentException($"ps_act has no action of the kind {(int)action.Kind}."),
         };
         _resultsUnread++;

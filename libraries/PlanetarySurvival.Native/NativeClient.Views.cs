@@ -143,6 +143,8 @@ internal sealed partial class NativeClient
         TextKind.Technology => Content.FindTechnology(id)?.Name,
         TextKind.Structure => Content.FindStructure(id)?.Name,
         TextKind.EntityType => id > ushort.MaxValue ? null : _game?.TypeOf((ushort)id)?.Name,
+        TextKind.Piece => FindPiece(long.CreateSaturating(id))?.Name,
+        TextKind.Plant => FindPlant(long.CreateSaturating(id))?.Name,
         _ => throw new ArgumentException($"There is no text of the kind {kind}."),
     };
 
@@ -156,6 +158,8 @@ internal sealed partial class NativeClient
             ItemsKind.Inputs => RecipeOf(number).Inputs,
             ItemsKind.Outputs => RecipeOf(number).Outputs,
             ItemsKind.Cost => StructureOf(number).Cost,
+            ItemsKind.Piece => PieceOf(number).Cost,
+            ItemsKind.Plant => FindPlant(number)?.Gives ?? throw new ArgumentException($"There is no plant {number}."),
             _ => throw new ArgumentException($"There are no items of the kind {kind}."),
         };
         var count = 0;

@@ -15,12 +15,14 @@ internal sealed partial class NativeClient : IDisposable
     private const int UnreadEventsMax = 16_384;
     private const double DisplaySecondsMax = 1e11;
     private const Option AllOptions =
-        Option.PlainHttp | Option.HostHttp | Option.Relay | Option.NoTerrain | Option.Counterclockwise | Option.Standalone;
+        Option.PlainHttp | Option.HostHttp | Option.Relay | Option.NoTerrain | Option.Counterclockwise | Option.Standalone |
+        Option.Scenery | Option.NoBatches;
     private const ButtonKind AllButtons = ButtonKind.Jump | ButtonKind.Run | ButtonKind.Gather | ButtonKind.Jetpack;
 
     private readonly EventQueue _events = new();
     private readonly TimeProvider _time;
     private readonly HostAxes _axes;
+    private readonly NativeBatches _batches;
     private readonly GameDefinition? _game;
     private readonly Dictionary<(string Role, int Number), Layout> _layouts;
     private readonly Option _options;
@@ -63,6 +65,7 @@ internal sealed partial class NativeClient : IDisposable
         var client = GatewayClient.CreateWithPlainHttp(address, isHostHttp ? Http : CreateHandler(address));
         Account = new NativeAccount(client, _events, EndPlay);
         Meshes = new NativeMeshes(_events, _axes, _options.HasFlag(Option.Counterclockwise));
+        _batches = new NativeBatches(_events, _axes);
     }
 
     public Lock CallLock { get; } = new();
@@ -116,6 +119,7 @@ internal sealed partial class NativeClient : IDisposable
         else
             _client.Update(input);
         _terrain?.Update();
+        _batches.Update();
         return Status.Ok;
 
         static sbyte Stick(float value) => (sbyte)MathF.Round(Math.Clamp(value, -1, 1) * sbyte.MaxValue);
@@ -201,6 +205,12 @@ internal sealed partial class NativeClient : IDisposable
                 case EventKind.MeshRemoved:
                     Meshes.TellRemoved(next.Number);
                     break;
+                case EventKind.BatchChanged:
+                    _batches.TellChanged(next.Number, (SceneryBatch)subject!);
+                    break;
+                case EventKind.BatchRemoved:
+                    _batches.TellRemoved(next.Number);
+                    break;
             }
 
             return Status.Ok;
@@ -241,7 +251,13 @@ internal sealed partial class NativeClient : IDisposable
 
     private GameClient CreateClient(PlayerLogin login)
     {
-        var options = new GameClientOptions { Game = _game, RequireMatchingGame = true, UseRelay = _options.HasFlag(Option.Relay) };
+        var options = new GameClientOptions
+        {
+            Game = _game,
+            RequireMatchingGame = true,
+            UseRelay = _options.HasFlag(Option.Relay),
+            Extensions = Extensions,
+        };
         var client = new GameClient(login, options, _time);
         client.StateChanged += state => _events.Add(
             new(new() { Kind = EventKind.State, State = (State)state, Reason = (Reason)client.Problem.Reason }, client.Problem.Text));
@@ -257,6 +273,8 @@ internal sealed partial class NativeClient : IDisposable
             Player = offer.Player.Value,
             Trade = new() { Given = ItemOf(offer.Given), Asked = ItemOf(offer.Asked), IsDone = offer.IsDone ? 1 : 0 },
         }));
+        if (ShowsScenery && !_options.HasFlag(Option.NoBatches))
+            _batches.Start(client);
         if (_options.HasFlag(Option.NoTerrain))
             return client;
 
@@ -278,6 +296,7 @@ internal sealed partial class NativeClient : IDisposable
         _client?.Poll();
         foreach (var mesh in _terrain?.Current ?? [])
             Meshes.Remove(mesh);
+        _batches.Stop();
         _terrain?.Dispose();
         _client?.Dispose();
         _terrain = null;

@@ -44,8 +44,8 @@ typedef struct ps_placement { ps_vec3 position; ps_quat rotation; } ps_placement
 /* Why the last call on this thread failed. Never NULL; valid until the thread's next failure. */
 const char *ps_last_error(void);
 
-/* Writes 15 lines of hashes of terrain and movement, in 2,048 bytes at most. It takes seconds. A device whose lines equal those of
-   tests/World.Tests/Golden/terrain.txt and walk.txt computes the same bits as the servers. */
+/* Writes 16 lines of hashes of terrain, plants and movement, in 2,048 bytes at most. It takes seconds. A device whose lines equal
+   those of tests/World.Tests/Golden/terrain.txt and walk.txt computes the same bits as the servers. */
 ps_status ps_get_hashes(char *text, uint32_t capacity, uint32_t *count);
 
 enum {
@@ -61,7 +61,10 @@ enum {
     PS_OPTION_COUNTERCLOCKWISE = 8, /* the winding of front faces; by default it is clockwise, as in Unity and Godot */
     PS_OPTION_STANDALONE = 16,      /* for a standalone headset: coarser distant terrain, whose view ends where an eye would see more
                                        than 60 meshes or 200,000 triangles. Distances of 0 are then 25 and 1,000 m. */
-    PS_OPTION_PLAIN_HTTP = 32       /* accepts a public http:// gateway, although anyone on the way can read passwords and tickets */
+    PS_OPTION_PLAIN_HTTP = 32,      /* accepts a public http:// gateway, although anyone on the way can read passwords and tickets */
+    PS_OPTION_SCENERY = 64,         /* the host draws pieces and plants, and takes any number of bodies. A game with pieces or plants
+                                       needs it. */
+    PS_OPTION_NO_BATCHES = 128      /* with PS_OPTION_SCENERY, for a host without a display: no batches are built */
 };
 
 typedef struct ps_options {
@@ -254,7 +257,8 @@ typedef struct ps_body {
     ps_placement centre;
 } ps_body;
 
-/* The item drops, structures and entities in view, interpolated for this frame. */
+/* The item drops, structures and entities in view, interpolated for this frame. There are at most 255, but with PS_OPTION_SCENERY
+   a town has thousands of structures. */
 ps_status ps_get_bodies(ps_client client, ps_body *bodies, uint32_t capacity, uint32_t *count);
 
 /* Copies a component of this player, or of a player or body in view, into its generated struct. Returns PS_NONE, and zeros, if the
@@ -270,7 +274,9 @@ enum {
     PS_TEXT_RECIPE = 6,
     PS_TEXT_TECHNOLOGY = 7,
     PS_TEXT_STRUCTURE = 8,
-    PS_TEXT_ENTITY_TYPE = 9
+    PS_TEXT_ENTITY_TYPE = 9,
+    PS_TEXT_PIECE = 10,
+    PS_TEXT_PLANT = 11
 };
 
 /* Copies a name or message. *count includes the final zero. */
@@ -284,7 +290,9 @@ enum {
     PS_ITEMS_CONTENTS = 3, /* of that action's structure */
     PS_ITEMS_INPUTS = 4,   /* number: a recipe */
     PS_ITEMS_OUTPUTS = 5,  /* number: a recipe */
-    PS_ITEMS_COST = 6      /* number: a structure */
+    PS_ITEMS_COST = 6,     /* number: a structure */
+    PS_ITEMS_PIECE = 7,    /* number: a piece. What it costs. */
+    PS_ITEMS_PLANT = 8     /* number: a plant. What a harvest gives. */
 };
 
 ps_status ps_get_items(ps_client client, int32_t kind, int32_t number, ps_item *items, uint32_t capacity, uint32_t *count);
@@ -326,7 +334,13 @@ enum {
     PS_ACT_INSTRUCT = 12,  /* target (a machine), number (a recipe) */
     PS_ACT_STRIKE = 13,    /* target */
     PS_ACT_MEND = 14,      /* target */
-    PS_ACT_GAME = 15       /* only in a result: ps_perform */
+    PS_ACT_GAME = 15,      /* only in a result: ps_perform */
+
+    PS_ACT_PLACE_PIECE = 16,     /* all as ps_get_site has set them */
+    PS_ACT_STRIKE_PIECE = 17,    /* target (a piece) */
+    PS_ACT_MEND_PIECE = 18,      /* target */
+    PS_ACT_DISMANTLE_PIECE = 19, /* target */
+    PS_ACT_HARVEST = 20          /* target (a plant) */
 };
 
 typedef struct ps_action {
@@ -396,6 +410,60 @@ typedef struct ps_hit { ps_vec3 position, normal; float distance; int32_t materi
 /* Casts a ray at the terrain. Returns PS_NONE if it hits nothing. */
 ps_status ps_raycast(ps_client client, const ps_ray *ray, ps_hit *hit);
 
+/* ---- Pieces and plants ----
+   The manifest has their kinds: pieces have the numbers 1 to 255, and plants 1 to 63. Players collide with both. So if the world's game
+   has any, a client with a manifest ends in PS_STATE_FAILED with PS_REASON_UPDATE_NEEDED, unless it has PS_OPTION_SCENERY and the
+   manifest has some. A piece that is newer than the manifest has a negative number, no name, and one grey box. */
+
+enum { PS_SCENERY_PIECE = 1, PS_SCENERY_PLANT = 2 };
+
+typedef struct ps_scenery_box {
+    ps_placement centre; /* relative to the foot of the piece or plant */
+    ps_vec3 half_extents;
+    uint32_t colour;     /* 0xRRGGBB in sRGB */
+    int32_t is_solid;    /* 0 for what is only drawn, such as leaves */
+} ps_scenery_box;
+
+/* The shape of a kind of piece or plant, for a host without a model of it. Returns PS_NONE if there is no such number. */
+ps_status ps_get_boxes(ps_client client, int32_t kind, int32_t number, ps_scenery_box *boxes, uint32_t capacity, uint32_t *count);
+
+/* The pieces or plants of one kind in a cube of about 50 m, for one instanced draw call. Batches reach about 180 m. */
+typedef struct ps_batch {
+    ps_vec3 position;  /* which its instances count from */
+    int32_t kind;      /* PS_SCENERY_* */
+    int32_t number;    /* of its piece or plant */
+    uint32_t strength; /* the damage at which such a piece falls apart; 0 if it never does, and for plants */
+} ps_batch;
+
+typedef struct ps_batch_instance { uint64_t id; ps_placement foot; uint32_t damage; } ps_batch_instance;
+
+/* Copies a batch as of its last PS_EVENT_BATCH_CHANGED. It exists until its PS_EVENT_BATCH_REMOVED. */
+ps_status ps_get_batch(
+    ps_client client, uint32_t number, ps_batch *batch, ps_batch_instance *instances, uint32_t capacity, uint32_t *count);
+
+typedef struct ps_scenery_target {
+    uint64_t id;      /* the target of an action */
+    uint64_t owner;   /* who placed a piece */
+    int32_t kind;     /* PS_SCENERY_* */
+    int32_t number;   /* of its piece or plant */
+    uint32_t damage;
+    ps_vec3 position; /* where the ray meets it */
+} ps_scenery_target;
+
+/* The piece or plant within reach that a ray from the hand or the eyes meets before any terrain or structure. Returns PS_NONE, and
+   zeros, if there is none. */
+ps_status ps_point_at(ps_client client, const ps_vec3 *from, const ps_vec3 *direction, ps_scenery_target *target);
+
+typedef struct ps_site {
+    ps_placement foot; /* for a preview */
+    int32_t refusal;   /* PS_REFUSAL_*, as far as the client knows. The server also checks other players, ownership and the game's rules. */
+    ps_action action;  /* for ps_act, until the next ps_recentre. Change only its hand. */
+} ps_site;
+
+/* Where the piece with this number would go if it is aimed along a ray. It snaps to the nearest base. Away from any, a foundation
+   begins one; for other pieces, and until the player is in the world, it returns PS_NONE and zeros. */
+ps_status ps_get_site(ps_client client, int32_t number, const ps_vec3 *from, const ps_vec3 *direction, ps_site *site);
+
 /* ---- Events ---- */
 
 /* With the fields of ps_event that each sets. The others are zero, and texts empty. */
@@ -413,7 +481,9 @@ enum {
     PS_EVENT_REFRESH_TOKEN = 11, /* name, text. Store both before the next event. Empty text: the login has ended. */
     PS_EVENT_PROOF_NEEDED = 12,  /* number. Get a new proof for ps_answer_proof; also when a login must be renewed. */
     PS_EVENT_HTTP = 13,          /* number, http. Perform the request, and call ps_answer_http. */
-    PS_EVENT_REPORT = 14         /* player, value: the outcome of ps_report */
+    PS_EVENT_REPORT = 14,        /* player, value: the outcome of ps_report */
+    PS_EVENT_BATCH_CHANGED = 15, /* number, value: its instances. It is new, or replaces the batch with this number. */
+    PS_EVENT_BATCH_REMOVED = 16  /* number */
 };
 
 /* After the first and the last, the report may or may not be stored. */
@@ -440,8 +510,8 @@ typedef struct ps_result {
     int32_t kind;    /* PS_ACT_* */
     int32_t outcome; /* PS_OUTCOME_*. UNKNOWN: the answer was lost with a server; the inventory shows what happened. */
     int32_t refusal; /* PS_REFUSAL_* */
-    uint32_t spent;  /* the units that were used; for a strike or repair, the structure's damage */
-    uint64_t body;   /* the item drop or structure */
+    uint32_t spent;  /* the units that were used; for a strike or repair, the damage of the structure or piece */
+    uint64_t body;   /* the item drop, structure or piece */
 } ps_result;
 
 typedef struct ps_trade { ps_item given, asked; int32_t is_done; } ps_trade;

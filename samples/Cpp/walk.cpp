@@ -4,6 +4,7 @@
 #include <csignal>
 #include <fstream>
 #include <iostream>
+#include <map>
 #include <sstream>
 #include <stdexcept>
 #include <string>
@@ -86,7 +87,20 @@ private:
         case PS_EVENT_MESH_REMOVED:
             meshes_--;
             break;
+        case PS_EVENT_BATCH_CHANGED:
+            // An engine draws a model, or the boxes of ps_get_boxes, at each instance.
+            take_batch(event.number, static_cast<uint32_t>(event.value));
+            break;
+        case PS_EVENT_BATCH_REMOVED:
+            batches_.erase(event.number);
+            break;
         }
+    }
+
+    void take_batch(uint32_t number, uint32_t count) {
+        ps_batch batch;
+        batches_[number].resize(count);
+        check(ps_get_batch(client_, number, &batch, batches_[number].data(), count, &count));
     }
 
     void play() {
@@ -96,14 +110,17 @@ private:
         const std::string server = text(client_, PS_TEXT_SERVER);
         if (server == server_ && ++frames_ % 72 != 0) return;
 
+        size_t instances = 0;
+        for (const auto &batch : batches_) instances += batch.second.size();
+
         survival_health health;
         ps_statistics counted;
         check(ps_get_component(client_, player_.avatar.id, 1, SURVIVAL_COMPONENT_HEALTH, &health, sizeof health));
         check(ps_get_statistics(client_, &counted));
         std::cout << "On " << (server_ = server) << ": " << counted.transfers << " transfers, " << counted.sessions_lost
                   << " sessions lost, " << counted.inputs_safe << " inputs safe, " << counted.inputs_lost + counted.inputs_safe_broken
-                  << " inputs lost, " << counted.corrections << " corrections, " << meshes_ << " meshes, health " << 100 - health.damage
-                  << std::endl;
+                  << " inputs lost, " << counted.corrections << " corrections, " << meshes_ << " meshes, " << instances
+                  << " pieces and plants, health " << 100 - health.damage << std::endl;
     }
 
     void begin() {
@@ -145,6 +162,7 @@ private:
     std::string server_;
     std::vector<ps_vertex> vertices_;
     std::vector<int32_t> indices_;
+    std::map<uint32_t, std::vector<ps_batch_instance>> batches_;
 };
 
 void run(const char *gateway, const char *manifest_path, const char *name) {
@@ -152,7 +170,7 @@ void run(const char *gateway, const char *manifest_path, const char *name) {
     if (!(file << std::ifstream(manifest_path).rdbuf())) throw std::runtime_error(std::string(manifest_path) + " cannot be read.");
 
     const std::string manifest = file.str();
-    Game game({PS_ABI_VERSION, PS_AXES_UNREAL, PS_OPTION_COUNTERCLOCKWISE, 25, 100, gateway, manifest.c_str()}, name);
+    Game game({PS_ABI_VERSION, PS_AXES_UNREAL, PS_OPTION_COUNTERCLOCKWISE | PS_OPTION_SCENERY, 25, 100, gateway, manifest.c_str()}, name);
     for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { is_interrupted = 1; });
 
     // Like a display, this loop shows frames at even times, and skips those that it misses. With OpenXR, pass predictedDisplayTime.

@@ -1,5 +1,7 @@
 using System;
+using System.Collections.Generic;
 using System.IO;
+using System.Linq;
 using System.Net.Http;
 using System.Text;
 using System.Threading;
@@ -14,6 +16,7 @@ namespace PlanetarySurvival.MonoHost
         private const string Password = "a long password";
 
         private readonly HttpClient _http = new HttpClient();
+        private readonly Dictionary<uint, int> _batches = new Dictionary<uint, int>();
         private readonly PlanetaryClient _client;
         private readonly TextWriter _output;
         private readonly string _name;
@@ -25,7 +28,8 @@ namespace PlanetarySurvival.MonoHost
 
         public Player(string gateway, string manifest, string name, TextWriter output)
         {
-            _client = new PlanetaryClient(gateway, manifest, Option.HostHttp | Option.Relay, detailMetres: 25, viewMetres: 100);
+            const Option options = Option.HostHttp | Option.Relay | Option.Scenery;
+            _client = new PlanetaryClient(gateway, manifest, options, detailMetres: 25, viewMetres: 100);
             _creation = _client.CreateAccount(name, Password);
             _name = name;
             _output = output;
@@ -90,7 +94,7 @@ namespace PlanetarySurvival.MonoHost
             _output.WriteLine(
                 $"On {server}: {counted.Transfers} transfers, {counted.SessionsLost} sessions lost, {counted.InputsSafe} inputs safe, " +
                 $"{counted.InputsLost + counted.InputsSafeBroken} inputs lost, {counted.Corrections} corrections, {_meshes} meshes, " +
-                $"health {100 - health.Damage}");
+                $"{_batches.Values.Sum()} pieces and plants, health {100 - health.Damage}");
         }
 
         private void Handle(in ClientEvent e)
@@ -122,6 +126,12 @@ namespace PlanetarySurvival.MonoHost
                     break;
                 case EventKind.MeshRemoved:
                     _meshes--;
+                    break;
+                case EventKind.BatchChanged:
+                    _batches[e.Number] = _client.GetBatch(e.Number, out _).Length;
+                    break;
+                case EventKind.BatchRemoved:
+                    _batches.Remove(e.Number);
                     break;
             }
         }

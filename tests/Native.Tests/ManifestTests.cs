@@ -24,6 +24,8 @@ public sealed class ManifestTests
         Assert.Equal(game.Content.Recipes, read.Content.Recipes);
         Assert.Equal(game.Content.Structures.Select(kind => (kind.Shape, kind.Cost)),
             read.Content.Structures.Select(kind => (kind.Shape, kind.Cost)));
+        Assert.Equal(game.Content.Pieces.SelectMany(kind => kind.Boxes), read.Content.Pieces.SelectMany(kind => kind.Boxes));
+        Assert.Equal(game.Content.Plants.SelectMany(kind => kind.Boxes), read.Content.Plants.SelectMany(kind => kind.Boxes));
     }
 
     [Fact]

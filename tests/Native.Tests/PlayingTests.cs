@@ -238,9 +238,9 @@ public sealed class PlayingTests
         }
     }
 
-    private static Vec3 From(Vector3 v) => new(v.X, v.Y, v.Z);
+    internal static Vec3 From(Vector3 v) => new(v.X, v.Y, v.Z);
 
-    private static Vector3 To(Vec3 v) => new(v.X, v.Y, v.Z);
+    internal static Vector3 To(Vec3 v) => new(v.X, v.Y, v.Z);
 
-    private static Quaternion To(Quat q) => new(q.X, q.Y, q.Z, q.W);
+    internal static Quaternion To(Quat q) => new(q.X, q.Y, q.Z, q.W);
 }

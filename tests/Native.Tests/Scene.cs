@@ -4,6 +4,7 @@ using PlanetarySurvival.Client.Tests.Stages;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Engine;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Native.Tests;
@@ -27,6 +28,9 @@ internal sealed class Scene : IDisposable
 
     public TestGameServer Server { get; } = new("game-server-0", Player) { Begin = () => TestGameServer.AtSpawn(Player) };
 
+    /// <summary>Replaces <see cref="Server"/> after <see cref="Simulate"/>.</summary>
+    public SimulatedServer? Simulated { get; private set; }
+
     public TestGateway Gateway { get; }
 
     public PlanetaryClient Client { get; }
@@ -40,6 +44,13 @@ internal sealed class Scene : IDisposable
     public Action<ClientEvent>? OnEvent { get; set; }
 
     public static string Generated(string file) => File.ReadAllText(SourceRoot.Find("tests", "Ops.Tests", "Golden", file));
+
+    /// <summary>Before the login: lets the real simulation of a game answer at the server's address.</summary>
+    public SimulatedServer Simulate(GameDefinition game)
+    {
+        Server.Kill();
+        return Simulated = new SimulatedServer(Server.Name, Server.Port, game);
+    }
 
     public void LogIn()
     {
@@ -97,6 +108,7 @@ internal sealed class Scene : IDisposable
 
         _clock.Advance(TimeSpan.FromSeconds(1.0 / ProtocolLimits.TickRate));
         Server.Tick();
+        Simulated?.Tick(_clock.GetUtcNow());
     }
 
     public void SendComponents(byte[] block)
@@ -112,6 +124,7 @@ internal sealed class Scene : IDisposable
     public void Dispose()
     {
         Client.Dispose();
+        Simulated?.Dispose();
         Server.Dispose();
         Gateway.Dispose();
     }

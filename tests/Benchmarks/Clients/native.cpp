@@ -29,7 +29,9 @@ int main(int, char **arguments) {
     std::ostringstream file;
     file << std::ifstream(arguments[2]).rdbuf();
     const std::string manifest = file.str();
-    const ps_options options = {PS_ABI_VERSION, PS_AXES_UNITY, 0, 0, 0, arguments[1], manifest.c_str()};
+    // No batches, like the managed client that it is compared with.
+    const uint32_t flags = PS_OPTION_SCENERY | PS_OPTION_NO_BATCHES;
+    const ps_options options = {PS_ABI_VERSION, PS_AXES_UNITY, flags, 0, 0, arguments[1], manifest.c_str()};
     ps_client client;
     uint32_t creation, request, in_view, count, meshes = 0;
     check(ps_open(&options, &client));
@@ -40,7 +42,7 @@ int main(int, char **arguments) {
     std::vector<ps_vertex> vertices;
     std::vector<int32_t> indices;
     std::vector<ps_avatar> others(256);
-    std::vector<ps_body> bodies(1024);
+    std::vector<ps_body> bodies;
     const double lap = std::atof(arguments[4]), radius = std::atof(arguments[5]);
     ps_player player = {};
     auto due = Clock::now();
@@ -67,7 +69,10 @@ int main(int, char **arguments) {
 
         check(ps_get_player(client, &player));
         check(ps_get_others(client, others.data(), 256, &in_view));
-        check(ps_get_bodies(client, bodies.data(), 1024, &count));
+        ps_status status;
+        while ((status = ps_get_bodies(client, bodies.data(), static_cast<uint32_t>(bodies.size()), &count)) == PS_SHORT_BUFFER)
+            bodies.resize(2 * count);
+        check(status);
         if (player.state != PS_STATE_PLAYING) continue;
 
         frames++;

@@ -37,6 +37,12 @@ namespace PlanetarySurvival.Engine
 
         /// <summary>Accepts a public http:// gateway, although anyone on the way can read passwords and tickets.</summary>
         PlainHttp = 32,
+
+        /// <summary>The host draws pieces, plants and thousands of structures. A game with pieces or plants needs it.</summary>
+        Scenery = 64,
+
+        /// <summary>With <see cref="Scenery"/>, for a host without a display.</summary>
+        NoBatches = 128,
     }
 
     /// <summary>Who vouches for a player.</summary>
@@ -155,6 +161,8 @@ namespace PlanetarySurvival.Engine
         Technology,
         Structure,
         EntityType,
+        Piece,
+        Plant,
     }
 
     /// <summary>A list of items.</summary>
@@ -166,6 +174,8 @@ namespace PlanetarySurvival.Engine
         Inputs,
         Outputs,
         Cost,
+        Piece,
+        Plant,
     }
 
     /// <summary>The hand that acts.</summary>
@@ -193,6 +203,18 @@ namespace PlanetarySurvival.Engine
         Strike,
         Mend,
         Game,
+        PlacePiece,
+        StrikePiece,
+        MendPiece,
+        DismantlePiece,
+        Harvest,
+    }
+
+    /// <summary>What a batch holds, or a ray has met.</summary>
+    public enum SceneryKind
+    {
+        Piece = 1,
+        Plant,
     }
 
     /// <summary>The kind of an event.</summary>
@@ -212,6 +234,8 @@ namespace PlanetarySurvival.Engine
         ProofNeeded,
         Http,
         Report,
+        BatchChanged,
+        BatchRemoved,
     }
 
     /// <summary>The value of a report event. After the first and the last, the report may or may not be stored.</summary>

@@ -140,6 +140,20 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_raycast(ulong client, in TerrainRay ray, out TerrainHit hit);
 
         [DllImport(Library)]
+        public static extern Status ps_get_boxes(
+            ulong client, SceneryKind kind, int number, SceneryBox* boxes, uint capacity, out uint count);
+
+        [DllImport(Library)]
+        public static extern Status ps_get_batch(
+            ulong client, uint number, out Batch batch, BatchInstance* instances, uint capacity, out uint count);
+
+        [DllImport(Library)]
+        public static extern Status ps_point_at(ulong client, in Vec3 from, in Vec3 direction, out SceneryTarget target);
+
+        [DllImport(Library)]
+        public static extern Status ps_get_site(ulong client, int number, in Vec3 from, in Vec3 direction, out Site site);
+
+        [DllImport(Library)]
         public static extern Status ps_next_event(ulong client, out ClientEvent next);
     }
 }

@@ -169,6 +169,50 @@ namespace PlanetarySurvival.Engine
         public int Material;
     }
 
+    /// <summary>One box of the shape of a piece or plant, relative to its foot.</summary>
+    public struct SceneryBox
+    {
+        public Placement Centre;
+        public Vec3 HalfExtents;
+        public uint Colour;
+        public int IsSolid;
+    }
+
+    /// <summary>The place and kind of some pieces or plants that are drawn by instancing.</summary>
+    public struct Batch
+    {
+        public Vec3 Position;
+        public SceneryKind Kind;
+        public int Number;
+        public uint Strength;
+    }
+
+    /// <summary>A piece or plant, relative to the position of its batch.</summary>
+    public struct BatchInstance
+    {
+        public ulong Id;
+        public Placement Foot;
+        public uint Damage;
+    }
+
+    /// <summary>The piece or plant that a player points at.</summary>
+    public struct SceneryTarget
+    {
+        public ulong Id, Owner;
+        public SceneryKind Kind;
+        public int Number;
+        public uint Damage;
+        public Vec3 Position;
+    }
+
+    /// <summary>Where a piece would go, and the action that places it there.</summary>
+    public struct Site
+    {
+        public Placement Foot;
+        public Refusal Refusal;
+        public BuiltInAction Action;
+    }
+
     /// <summary>The final result of an action.</summary>
     public struct ActionResult
     {

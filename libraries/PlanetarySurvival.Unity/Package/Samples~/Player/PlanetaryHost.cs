@@ -21,6 +21,8 @@ public abstract class PlanetaryHost : MonoBehaviour
 
     protected PlanetaryScenery Scenery { get; private set; }
 
+    protected PlanetaryBatches Batches { get; private set; }
+
     /// <summary>Stands upright on the planet where the player is, and otherwise changes only with <see cref="Turn"/>.</summary>
     protected Quaternion Upright { get; private set; } = Quaternion.identity;
 
@@ -30,14 +32,16 @@ public abstract class PlanetaryHost : MonoBehaviour
     protected virtual void OnEnable()
     {
         // Android has no TLS for the library, so Unity performs the requests.
-        Client = new PlanetaryClient(Gateway, Manifest ? Manifest.text : null, Options | Option.HostHttp);
+        Client = new PlanetaryClient(Gateway, Manifest ? Manifest.text : null, Options | Option.HostHttp | Option.Scenery);
         _http = new PlanetaryHttp(Client);
         _login = new PlanetaryLogin(Client, Gateway, PlayerName, Password);
         Scenery = new PlanetaryScenery(Client, Ground, Figure);
+        Batches = new PlanetaryBatches(Client);
     }
 
     protected virtual void OnDisable()
     {
+        Batches?.Dispose();
         Scenery?.Dispose();
         _http?.Dispose();
         Client?.Dispose();
@@ -60,7 +64,9 @@ public abstract class PlanetaryHost : MonoBehaviour
 
         if (player.Feet.ToUnity().magnitude > OriginMetresMax)
         {
-            Scenery.Shift(Client.Recentre().ToUnity());
+            var shift = Client.Recentre().ToUnity();
+            Scenery.Shift(shift);
+            Batches.Shift(shift);
             player = Client.Player;
         }
 
@@ -69,6 +75,7 @@ public abstract class PlanetaryHost : MonoBehaviour
         Vector3.OrthoNormalize(ref up, ref forward);
         Upright = Quaternion.LookRotation(forward, up);
         Scenery.Draw();
+        Batches.Draw();
         return true;
     }
 
@@ -85,6 +92,7 @@ public abstract class PlanetaryHost : MonoBehaviour
     {
         _login.Handle(e);
         Scenery.Handle(e);
+        Batches.Handle(e);
         if (e.Kind == EventKind.Http)
             _http.Start(e.Number, e.Http);
         if (e.Kind == EventKind.State)
