@@ -230,6 +230,7 @@ internal static class Exports
         using var lines = new StringWriter { NewLine = "\n" };
         TerrainBits.Print(lines);
         lines.WriteLine($"walk {ticks} {Walk.Hash(ticks)}");
+        lines.WriteLine($"scenery {SceneryBits.Hash()}");
         return lines.ToString();
     }
 }

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Native.Hashes;
@@ -16,9 +17,15 @@ internal static class Walk
     {
         var hash = new Digest();
         var planet = new Planet(20261123, 8000);
-        var field = new VoxelField(planet);
+        var hills = planet.Surface(WorldPosition.FromMetres(3000, -4000, 5000));
+        AddTo(hash, new VoxelField(planet), solids: null, ticks, planet.SpawnPlace(new PlayerId(1)), hills);
+        return hash.ToString();
+    }
+
+    public static void AddTo(Digest hash, VoxelField field, SolidStructures? solids, int ticks, params WorldPosition[] starts)
+    {
         var demand = new ChunkDemand(field);
-        var walkers = new[] { new Walker(planet.SpawnPlace(new PlayerId(1))), new Walker(planet.Surface(WorldPosition.FromMetres(3000, -4000, 5000))) };
+        var walkers = Array.ConvertAll(starts, start => new Walker(start));
         var script = 0x5EEDUL;
         for (var tick = 0; tick < ticks; tick++)
         {
@@ -28,10 +35,10 @@ internal static class Walk
             var input = new PlayerInput(
                 (sbyte)(script >> 56), (sbyte)(script >> 48), (ushort)(script >> 32), (short)(script >> 24), (PlayerButtons)((script >> 40) & 15));
             if (tick % TicksPerLook == 0)
-                Look(demand, planet, walkers);
+                Look(demand, field.Planet, walkers);
             foreach (var walker in walkers)
             {
-                walker.Step(field, input);
+                walker.Step(field, solids, input);
                 hash.Add(walker.Region);
                 hash.Add(walker.Body.Position);
                 hash.Add(walker.Body.Velocity);
@@ -40,8 +47,6 @@ internal static class Walk
                     hash.Add(walker.Inventory[material]);
             }
         }
-
-        return hash.ToString();
     }
 
     private static void Look(ChunkDemand demand, Planet planet, Walker[] walkers)
@@ -62,9 +67,9 @@ internal static class Walk
         public Progress Progress;
         public RegionId Region = RegionId.At(place);
 
-        public void Step(VoxelField field, in PlayerInput input)
+        public void Step(VoxelField field, SolidStructures? solids, in PlayerInput input)
         {
-            PlayerStep.Apply(ref Body, ref Inventory, ref Progress, input, field, Region.Origin);
+            PlayerStep.Apply(ref Body, ref Inventory, ref Progress, input, field, Region.Origin, solids);
             var region = RegionId.At(WorldPosition.From(Region.Origin, Body.Position));
             if (region == Region)
                 return;
