@@ -105,6 +105,15 @@ public sealed partial class GameClient
     /// <summary>For Play and the C library, which know pieces and plants by their ids.</summary>
     internal uint ActOnScenery(PlayerActionKind kind, ulong id, Hand hand) => Act(new ActionWish(kind, hand, default, 0, Position, id));
 
+    // Only a game with scenery sends it. A build that cannot show all of it would walk into what its player does not see.
+    private void OnPlanted(ulong planted)
+    {
+        if (_components.Game?.Content is { HasScenery: true } content && (planted & ~content.AllPlants) == 0)
+            OpenScenery(planted);
+        else
+            _session.Abandon(new(ProblemReason.UpdateNeeded, "The world has pieces or plants that this build lacks; update the game."));
+    }
+
     private void OpenScenery(ulong planted)
     {
         var content = _components.Game?.Content;

@@ -87,7 +87,7 @@ public sealed partial class GameClient
                 break;
             case MessageKind.PlantedKinds when PlantedKinds.TryRead(message, out var planted):
                 if (connection == _session.Primary)
-                    OpenScenery(planted.Kinds);
+                    OnPlanted(planted.Kinds);
                 break;
             case MessageKind.ComponentUpdates:
                 if (connection == _session.Primary)

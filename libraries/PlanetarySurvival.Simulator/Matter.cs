@@ -239,7 +239,7 @@ internal sealed class Matter(WholeMesh mesh)
             sum[(int)field.Planet.MaterialOfVoxel(x, y, z)] -= VoxelContent.Of(field.Planet.DensityOfVoxel(x, y, z));
         }
 
-        foreach (var piece in delta.Scenery?.Pieces ?? [])
+        foreach (var piece in delta.PiecesAndPlants?.Pieces ?? [])
             Add(ref sum, mesh.Content.FindPiece(piece.Kind)!.Cost);
         return sum;
     }

@@ -16,7 +16,7 @@ public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
     private const string Name = "carpenter";
 
     /// <summary>Level ground without trees, which is safe from crawlers and which no other test walks over.</summary>
-    private const double SiteX = 0, SiteZ = 0;
+    private const double SiteX = 54, SiteZ = -90;
 
     private static readonly (string Kind, int X, int Z)[] Sides =
     [

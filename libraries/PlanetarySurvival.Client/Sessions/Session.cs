@@ -22,6 +22,7 @@ internal sealed class Session : IDisposable
     private ulong _login;
     private ulong? _outdatedLogin;
     private ServerConnection? _candidate;
+    private ClientProblem? _fatal;
     private bool _lossCounted;
     private TimeSpan _now;
     private TimeSpan _lostAt;
@@ -87,6 +88,9 @@ internal sealed class Session : IDisposable
     {
         _now = now;
         _connections.Receive(_now);
+        if (_fatal is { } problem)
+            Fail(problem);
+        _fatal = null;
     }
 
     /// <summary>Does what time asks for: follows offers, gives up who is silent, looks for another way, ends the goodbye.</summary>
@@ -202,6 +206,9 @@ internal sealed class Session : IDisposable
         if (connection == Primary)
             StandStill(new ClientProblem(ProblemReason.ServerWaits, $"{connection.Server} is waiting for its lease to be renewed."));
     }
+
+    /// <summary>Fails once the messages that have arrived are taken in.</summary>
+    public void Abandon(ClientProblem problem) => _fatal = problem;
 
     /// <summary>A server invites the client to connect to another beforehand.</summary>
     public void Offer(in StandbyOffer offer)

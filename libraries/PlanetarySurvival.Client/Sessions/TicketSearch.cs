@@ -75,6 +75,9 @@ internal sealed class TicketSearch(IGatewayRequests gateway, GameClientOptions o
 
             _cancellation ??= new CancellationTokenSource();
             _request = gateway.FindServerAsync(_wanted, _cancellation.Token);
+
+            // Whether another thread is done already is chance, which a simulated clock could not replay.
+            return null;
         }
 
         if (!_request.IsCompleted)

@@ -85,10 +85,10 @@ public sealed class ChunkDelta
     public int Voxels { get; private set; }
 
     /// <summary>Whether the chunk has no edits, so that nothing needs to be stored.</summary>
-    public bool IsNone => Voxels == 0 && Scenery is null;
+    public bool IsNone => Voxels == 0 && PiecesAndPlants is null;
 
     /// <summary>Null if the chunk has no pieces and no harvested plants.</summary>
-    internal ChunkScenery? Scenery { get; set; }
+    internal ChunkScenery? PiecesAndPlants { get; set; }
 
     /// <summary>Blocks that have a changed voxel.</summary>
     internal int Blocks { get; private set; }
@@ -157,7 +157,7 @@ public sealed class ChunkDelta
     /// <summary>Clients that cannot show scenery read only format 1.</summary>
     internal int Encode(Span<byte> destination, ref int next, bool withScenery)
     {
-        var scenery = withScenery && next == 0 ? Scenery?.Bytes : null;
+        var scenery = withScenery && next == 0 ? PiecesAndPlants?.Bytes : null;
         var (length, blocks) = (HeaderBytes + (sizeof(ushort) + scenery?.Length ?? 0), 0);
         if (destination.Length < length)
             return 0;
@@ -231,8 +231,8 @@ public sealed class ChunkDelta
         }
 
         if (other.Version > Version ||
-            (other.Version == Version && (other.Scenery?.Bytes).AsSpan().SequenceCompareTo(Scenery?.Bytes) > 0))
-            Scenery = other.Scenery;
+            (other.Version == Version && (other.PiecesAndPlants?.Bytes).AsSpan().SequenceCompareTo(PiecesAndPlants?.Bytes) > 0))
+            PiecesAndPlants = other.PiecesAndPlants;
         Version = Math.Max(Version, other.Version);
     }
 
@@ -270,8 +270,8 @@ public sealed class ChunkDelta
             }
         }
 
-        if (change.Scenery is not null)
-            Scenery = (Scenery ?? ChunkScenery.None).With(change.Scenery);
+        if (change.PiecesAndPlants is not null)
+            PiecesAndPlants = (PiecesAndPlants ?? ChunkScenery.None).With(change.PiecesAndPlants);
         Version = change.Version;
     }
 
@@ -285,7 +285,7 @@ public sealed class ChunkDelta
         }
 
         (Voxels, Version) = (0, 0);
-        Scenery = null;
+        PiecesAndPlants = null;
     }
 
     /// <summary>Reads bytes that <see cref="IsWellFormed"/> has looked through.</summary>
@@ -534,7 +534,7 @@ public sealed class ChunkDelta
     {
         Version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[1..]);
         var blocks = BinaryPrimitives.ReadUInt16LittleEndian(bytes[5..]);
-        Scenery = SceneryIn(bytes) is { IsEmpty: false } scenery ? new ChunkScenery(scenery) : null;
+        PiecesAndPlants = SceneryIn(bytes) is { IsEmpty: false } scenery ? new ChunkScenery(scenery) : null;
         bytes = BlocksIn(bytes);
         for (var i = 0; i < blocks; i++)
         {

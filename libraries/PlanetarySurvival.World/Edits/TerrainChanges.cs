@@ -36,7 +36,7 @@ internal sealed class TerrainChanges
     internal void Apply(VoxelField field, ChunkId chunk, ChunkScenery change)
     {
         _chunk.Version = (uint)Math.Min((field.DeltaOf(chunk)?.Version ?? 0) + 1L, uint.MaxValue);
-        _chunk.Scenery = change;
+        _chunk.PiecesAndPlants = change;
         Close(chunk);
         if (field.ApplyChange(chunk, Bytes(Count - 1)) is not DeltaOutcome.Taken and var outcome)
             throw new InvalidOperationException($"A change of {change.Bytes.Length} bytes to the scenery of chunk {chunk} is {outcome}.");

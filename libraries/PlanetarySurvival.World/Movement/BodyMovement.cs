@@ -192,8 +192,7 @@ internal static class BodyMovement
         }
 
         var heading = wish.Level.NormalizedOr(default);
-        if (DoubleVector.Dot(heading, foot.Normal) < 0 &&
-            Ledge.TryClimb(solids.Widened(from, Ledge.FarReachMetres), from, feet, up, heading, out var climbed))
+        if (DoubleVector.Dot(heading, foot.Normal) < 0 && Ledge.TryClimb(solids, from, feet, up, heading, out var climbed))
         {
             feet = climbed;
             return true;

@@ -10,7 +10,7 @@ internal static class Ledge
 
     // Half-way between two voxels a step is a steep ramp; its upper end is looked for shortly behind the capsule's front, and a bit further.
     private const double NearReachMetres = 0.6;
-    public const double FarReachMetres = 0.95;
+    private const double FarReachMetres = 0.95;
 
     private const double SlackMetres = 0.03;
     private const int DescentsMax = 4;
@@ -30,9 +30,12 @@ internal static class Ledge
     {
         const double raiseMetres = StepMetres + SlackMetres;
         var raised = to + up * raiseMetres;
+
+        // Nothing is pushed aside there, so the margin for that covers both places.
+        var ahead = solids.Widened(from + heading * ((NearReachMetres + FarReachMetres) / 2), metres: 0);
         feet = to;
-        if ((!HasTread(solids, from + heading * NearReachMetres + up * raiseMetres, up) &&
-            !HasTread(solids, from + heading * FarReachMetres + up * raiseMetres, up)) ||
+        if ((!HasTread(ahead, from + heading * NearReachMetres + up * raiseMetres, up) &&
+            !HasTread(ahead, from + heading * FarReachMetres + up * raiseMetres, up)) ||
             Capsule.Clearance(solids, raised, up) < Burial.FreeMetres)
             return false;
 

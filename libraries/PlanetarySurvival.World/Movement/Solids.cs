@@ -13,8 +13,8 @@ internal readonly ref struct Solids
     /// <summary>Deep in rock the field flattens, and a push along it can throw a body hundreds of metres into the air.</summary>
     private const double PushMetresMax = 6;
 
-    /// <summary>From a body's middle to what it can touch at its place: half its height, a step up or down, and a push aside.</summary>
-    private const float CloseMetres = 1.7f;
+    /// <summary>From a body's axis to what it can touch at its place: its radius, what a sphere feels beyond that, and a push aside.</summary>
+    private const float CloseMetres = 0.8f;
 
     public readonly VoxelField Field;
     public readonly ReadOnlySpan<SolidBox> Boxes;

@@ -12,10 +12,10 @@ namespace PlanetarySurvival.World.Structures;
 /// </summary>
 internal sealed class SceneryBoxes(Scenery scenery)
 {
-    private const int PieceCellMetres = 4;
+    private const int PieceCellMetres = CellBoxes.EdgeMetres;
     private const int PlantCellMetres = 8;
 
-    /// <summary>Beyond this many cells and boxes, about 20 MB, all are forgotten.</summary>
+    /// <summary>Beyond this many cells and boxes, about 30 MB, all are forgotten.</summary>
     private const int WeightMax = 200_000;
 
     // From a cell's middle to its corners, and from there to what can be touched.
@@ -29,7 +29,7 @@ internal sealed class SceneryBoxes(Scenery scenery)
     private readonly List<SolidBox> _boxes = [];
     private int _weight;
 
-    public ReadOnlySpan<SolidBox> PiecesNear(DoubleVector place)
+    public CellBoxes PiecesNear(DoubleVector place)
     {
         var key = CellOf(place, PieceCellMetres, out var middle);
         if (_pieceCells.TryGetValue(key, out var cell) && cell.Revision == scenery.Field.Revision)
@@ -49,12 +49,12 @@ internal sealed class SceneryBoxes(Scenery scenery)
         }
 
         if (isEmpty && cell is null)
-            return default;
+            return CellBoxes.None;
 
         if (!isSame)
         {
-            _weight -= 1 + cell?.Boxes.Length ?? 0;
-            cell = new PieceCell(Kept(BoxesOf(chunks, middle))) { Chunks = chunks };
+            _weight -= 1 + cell?.Boxes.All.Length ?? 0;
+            cell = new PieceCell(new CellBoxes(Kept(BoxesOf(chunks, middle)), middle)) { Chunks = chunks };
             _pieceCells[key] = cell;
         }
 
@@ -140,11 +140,11 @@ internal sealed class SceneryBoxes(Scenery scenery)
         private ChunkScenery? _first;
     }
 
-    private sealed class PieceCell(SolidBox[] boxes)
+    private sealed class PieceCell(CellBoxes boxes)
     {
         public EightChunks Chunks;
 
-        public SolidBox[] Boxes => boxes;
+        public CellBoxes Boxes => boxes;
 
         public uint Revision { get; set; }
     }

@@ -55,10 +55,14 @@ internal readonly struct SolidBox(
     public float SquareMetresTo(DoubleVector place)
     {
         var own = Axes.In(FloatVector.From(place - Centre));
-        var (x, y, z) = (Math.Abs(own.X) - Shape.HalfX, Math.Abs(own.Y) - Shape.HalfY, Math.Abs(own.Z) - Shape.HalfZ);
+        return SquareBeyond(Math.Abs(own.X), Math.Abs(own.Y), Math.Abs(own.Z));
+    }
 
-        // Twice the positive part of each, without a branch.
-        return new FloatVector(x + Math.Abs(x), y + Math.Abs(y), z + Math.Abs(z)).LengthSquared * 0.25f;
+    /// <summary>At most the square of the distance to the line from <c>middle - half</c> to <c>middle + half</c>.</summary>
+    public float SquareMetresTo(DoubleVector middle, FloatVector half)
+    {
+        var (own, line) = (Axes.In(FloatVector.From(middle - Centre)), Axes.In(half));
+        return SquareBeyond(Math.Abs(own.X) - Math.Abs(line.X), Math.Abs(own.Y) - Math.Abs(line.Y), Math.Abs(own.Z) - Math.Abs(line.Z));
     }
 
     /// <summary>Whether a player or walker with its feet at a place reaches into the box.</summary>
@@ -129,6 +133,14 @@ internal readonly struct SolidBox(
                 new BodyId(id), foot + axes.Out(FloatVector.From(box.Middle)).ToDouble(), BodyShape.Box(box.Half.X, box.Half.Y, box.Half.Z),
                 box.Tilt == 0 ? axes : axes.Out(box.Axes), isWall: kind == SolidKind.Piece, room: null, kind));
         }
+    }
+
+    private float SquareBeyond(float x, float y, float z)
+    {
+        (x, y, z) = (x - Shape.HalfX, y - Shape.HalfY, z - Shape.HalfZ);
+
+        // Twice the positive part of each, without a branch.
+        return new FloatVector(x + Math.Abs(x), y + Math.Abs(y), z + Math.Abs(z)).LengthSquared * 0.25f;
     }
 
     private float ExtentAlong(FloatVector axis)

@@ -291,7 +291,7 @@ public sealed class VoxelField
     public DeltaOutcome ApplyChange(ChunkId id, ReadOnlySpan<byte> bytes) => TakeDelta(id, bytes, Taking.OnTop);
 
     /// <summary>The pieces and harvested plants of a chunk; null if it has none.</summary>
-    internal ChunkScenery? SceneryOf(ChunkId id) => DeltaOf(id)?.Scenery;
+    internal ChunkScenery? SceneryOf(ChunkId id) => DeltaOf(id)?.PiecesAndPlants;
 
     /// <summary>What a chunk is before any edit.</summary>
     internal ChunkKind KindOf(ChunkId id) => _kinds.Of(id);
@@ -409,7 +409,7 @@ public sealed class VoxelField
         if (!TakesAllDeltas && !HasRoom(own is null ? 1 : 0, taking != Taking.InPlace || own is null ? blocks : blocks - own.Blocks))
             return DeltaOutcome.Full;
         var scenery = ChunkDelta.SceneryIn(bytes);
-        if (taking == Taking.OnTop && scenery.Length + own?.Scenery?.Bytes.Length > ChunkScenery.BytesMax)
+        if (taking == Taking.OnTop && scenery.Length + own?.PiecesAndPlants?.Bytes.Length > ChunkScenery.BytesMax)
             return DeltaOutcome.Full;
 
         if (blocks == 0 && scenery.IsEmpty && own is null)

@@ -149,7 +149,9 @@ internal static class BuildingFigures
 
     private static GameRig Server(int bases)
     {
-        var rig = new GameRig(Game, chunks: Town.Rows(Town.Bases(GameRig.Planet, bases, Place, Place)));
+        // The rig cannot page terrain in.
+        var rows = Town.Rows(Town.Bases(GameRig.Planet, bases, Place, Place));
+        var rig = new GameRig(Game, chunks: rows, terrain: new() { EditedChunksKept = 100_000 });
         for (var i = 0; i < Players; i++)
             rig.Owner.ClientMessage(rig.Join(bases > 0 ? Indoors(i) : Outdoors(i)).Connection, [(byte)MessageKind.GroundHeld, 0]);
         return rig;
@@ -166,6 +168,8 @@ internal static class BuildingFigures
             time += rig.LastTick.Time;
         }
 
-        return time.TotalMicroseconds / Second;
+        return rig.Players.Count(player => player.State.Body.Velocity != default) > Players / 2
+            ? time.TotalMicroseconds / Second
+            : throw new InvalidOperationException("The players do not walk.");
     };
 }

@@ -35,7 +35,7 @@ internal sealed class LinkPlayer : HttpMessageHandler, IDatagramSocket
         Play = LookAround;
         var options = new GameClientOptions
         {
-            Game = rig.Game,
+            Game = rig.ClientGame,
             OpenSocket = () => this,
             Extensions = isReleased ? ProtocolExtensions.None : new GameClientOptions().Extensions,
         };

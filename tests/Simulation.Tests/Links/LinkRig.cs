@@ -26,7 +26,7 @@ internal sealed class LinkRig : TimeProvider, IDisposable
 
     public LinkRig(GameDefinition? game = null, int servers = 1, EntityRecord[]? stored = null, SimulationOptions? options = null)
     {
-        Game = game;
+        Game = ClientGame = game;
         Stored = stored ?? [];
         Servers = [.. Enumerable.Range(0, servers).Select(index => new LinkServer(this, index, options ?? new()))];
         var regions =
@@ -45,6 +45,9 @@ internal sealed class LinkRig : TimeProvider, IDisposable
     }
 
     public GameDefinition? Game { get; }
+
+    /// <summary>The build that players join with.</summary>
+    public GameDefinition? ClientGame { get; set; }
 
     public EntityRecord[] Stored { get; }
 
@@ -80,7 +83,7 @@ internal sealed class LinkRig : TimeProvider, IDisposable
         var player = new LinkPlayer(this, Enter(place), conditions, seed, isReleased);
         player.Play = makesInputs ? player.Play : player.Client.Poll;
         Players.Add(player);
-        RunUntil(() => player.Client.State == Client.ClientState.Playing);
+        RunUntil(() => player.Client.State is Client.ClientState.Playing or Client.ClientState.Failed);
         return player;
     }
 

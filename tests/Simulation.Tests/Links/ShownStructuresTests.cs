@@ -43,7 +43,7 @@ public class ShownStructuresTests(ITestOutputHelper output)
     [Fact]
     public void A_client_without_the_extension_gets_the_nearest_in_its_snapshots()
     {
-        using var rig = new LinkRig(Game, stored: Town(400, x: 103, z: 80));
+        using var rig = new LinkRig(stored: Town(400, x: 103, z: 80));
         var client = rig.Join(GameRig.Beside(100, 100), Wide, isReleased: true).Client;
 
         rig.Run(5);

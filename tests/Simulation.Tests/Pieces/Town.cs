@@ -51,6 +51,6 @@ internal static class Town
         var buffer = new byte[ChunkDelta.DeltaBytesMax];
         return [.. pieces.GroupBy(piece => piece.Chunk).Select(chunk => new ChunkEdits(chunk.Key, 1, Encode(chunk)))];
 
-        byte[] Encode(IEnumerable<Piece> own) => buffer[..new ChunkDelta { Scenery = new ChunkScenery(own, []) }.Encode(buffer)];
+        byte[] Encode(IEnumerable<Piece> own) => buffer[..new ChunkDelta { PiecesAndPlants = new ChunkScenery(own, []) }.Encode(buffer)];
     }
 }

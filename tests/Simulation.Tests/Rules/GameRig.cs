@@ -43,7 +43,7 @@ internal sealed class GameRig
 
     public GameRig(
         GameDefinition? game, IEnumerable<EntityRecord>? stored = null, WorldPosition[]? places = null, SimulationOptions? options = null,
-        bool populates = false, ChunkEdits[]? chunks = null)
+        bool populates = false, ChunkEdits[]? chunks = null, TerrainOptions? terrain = null)
     {
         Game = game;
         _stored = [.. stored ?? []];
@@ -51,8 +51,8 @@ internal sealed class GameRig
         WorldPosition[] all = [Beside(1, 1), Beside(-1, 1), Beside(1, -1), Beside(-1, -1), .. places ?? [], .. _stored.Select(entity => entity.Body.Place)];
         _regions = [.. all.Select(place => RegionId.At(place, 0)).Distinct()];
         var planet = game?.CreatePlanet(Planet.Seed, Planet.RadiusMetres) ?? Planet;
-        Owner = new Simulation(OwnerName, _incarnations[0], planet, options ?? new(), new TerrainOptions(), game);
-        Replica = new Simulation(ReplicaName, _incarnations[1], planet, new(), new TerrainOptions(), game);
+        Owner = new Simulation(OwnerName, _incarnations[0], planet, options ?? new(), terrain ?? new(), game);
+        Replica = new Simulation(ReplicaName, _incarnations[1], planet, new(), terrain ?? new(), game);
         if (game is not null)
             Owner.ActivateGame();
         Owner.JournalBegun();

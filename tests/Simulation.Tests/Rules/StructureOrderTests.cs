@@ -61,7 +61,9 @@ public sealed class StructureOrderTests
         }
 
         Assert.Equal(isFriend ? [0u] : [], rig.Entities.Where(entity => entity.Body.Id == Thing).Select(entity => entity.Blows));
-        Assert.Equal(isFriend ? 0 : 256 + 40, rig.Entities.Where(entity => entity.IsDrop).Sum(drop => drop.Units));
+
+        // The storage leaves 256, and the claim post, which is abandoned in both cases, 64.
+        Assert.Equal(64 + (isFriend ? 0 : 256 + 40), rig.Entities.Where(entity => entity.IsDrop).Sum(drop => drop.Units));
         Assert.Empty(rig.Failures);
     }
 

@@ -48,7 +48,7 @@ public sealed class SceneryFormatTests
 
         var read = new ChunkDelta();
         Assert.True(read.TryDecode(Convert.FromHexString(Stored)));
-        Assert.Equal([Piece], read.Scenery!.Pieces);
+        Assert.Equal([Piece], read.PiecesAndPlants!.Pieces);
     }
 
     [Fact]
@@ -79,7 +79,8 @@ public sealed class SceneryFormatTests
         var plants = new List<Plant>();
         new PlantSites(new VoxelField(Planet), [.. Content.Plants]).AddNear(DoubleVector.From(Planet.Surface(default)), 100, plants);
 
-        Assert.Equal("393 d7381f19e8c74927", $"{plants.Count} {plants.Aggregate(0UL, (sum, plant) => sum * 31 + plant.Id + (ulong)plant.Foot.Y + plant.Yaw):x}");
+        var hash = plants.Aggregate(0UL, (sum, plant) => sum * 31 + plant.Id + (ulong)plant.Foot.Y + plant.Yaw);
+        Assert.Equal("393 d7381f19e8c74927", $"{plants.Count} {hash:x}");
         Assert.All(plants, plant => Assert.InRange(Planet.Density(plant.Foot, default), -0.06, 0.06));
     }
 
