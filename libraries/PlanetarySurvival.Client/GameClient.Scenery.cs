@@ -82,15 +82,15 @@ public sealed partial class GameClient
     /// <param name="piece">Some of it is within 6 m of the hand.</param>
     /// <param name="hand">The hand that strikes.</param>
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
-    public uint Strike(in Piece piece, Hand hand = Hand.Right) => ActOnScenery(PlayerActionKind.StrikePiece, piece.Id, hand);
+    public uint StrikePiece(in Piece piece, Hand hand = Hand.Right) => ActOnScenery(PlayerActionKind.StrikePiece, piece.Id, hand);
 
     /// <summary>Repairs some of the damage to a piece of this player, of its clan, or of one who lists it as a friend.</summary>
-    /// <inheritdoc cref="Strike(in Piece, Hand)"/>
-    public uint Mend(in Piece piece, Hand hand = Hand.Right) => ActOnScenery(PlayerActionKind.MendPiece, piece.Id, hand);
+    /// <inheritdoc cref="StrikePiece(in Piece, Hand)"/>
+    public uint MendPiece(in Piece piece, Hand hand = Hand.Right) => ActOnScenery(PlayerActionKind.MendPiece, piece.Id, hand);
 
     /// <summary>Dismantles a piece of this player or its clan, and returns its cost, unless a structure stands on it.</summary>
-    /// <inheritdoc cref="Strike(in Piece, Hand)"/>
-    public uint Dismantle(in Piece piece, Hand hand = Hand.Right) => ActOnScenery(PlayerActionKind.DismantlePiece, piece.Id, hand);
+    /// <inheritdoc cref="StrikePiece(in Piece, Hand)"/>
+    public uint DismantlePiece(in Piece piece, Hand hand = Hand.Right) => ActOnScenery(PlayerActionKind.DismantlePiece, piece.Id, hand);
 
     /// <summary>Harvests a plant. If another player was first, the answer is <see cref="ActionRefusal.Gone"/>.</summary>
     /// <param name="plant">Its foot is within 6 m of the hand.</param>

@@ -17,9 +17,9 @@ internal static class Actions
         return action.Kind switch
         {
             PlayerActionKind.Dig or PlayerActionKind.Take when aim?.Scenery?.Plant is { } plant => client.Harvest(plant),
-            PlayerActionKind.Take when aim?.Scenery?.Piece is { } piece => client.Dismantle(piece),
-            PlayerActionKind.Strike when action.Target is null && aim?.Scenery?.Piece is { } piece => client.Strike(piece),
-            PlayerActionKind.Mend when action.Target is null && aim?.Scenery?.Piece is { } piece => client.Mend(piece),
+            PlayerActionKind.Take when aim?.Scenery?.Piece is { } piece => client.DismantlePiece(piece),
+            PlayerActionKind.Strike when action.Target is null && aim?.Scenery?.Piece is { } piece => client.StrikePiece(piece),
+            PlayerActionKind.Mend when action.Target is null && aim?.Scenery?.Piece is { } piece => client.MendPiece(piece),
             PlayerActionKind.PlacePiece => site?.Kind.Number == action.Number
                 ? client.Place(site.Value)
                 : throw new ArgumentException("Aim at a base within 5 m, or begin one with a foundation."),

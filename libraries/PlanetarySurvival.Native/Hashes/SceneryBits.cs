@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;

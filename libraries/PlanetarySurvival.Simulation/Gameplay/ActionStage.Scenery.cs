@@ -1,5 +1,4 @@
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Pieces;

@@ -64,7 +64,7 @@ public sealed class HouseTests : IDisposable
         Assert.Equal(7, _shown.Values.Sum(batch => batch.Instances.Length));
 
         var below = Client.PointAt(Eyes, -Vector3.UnitY)!.Value.Piece!.Value;
-        Answer(() => Client.Dismantle(below));
+        Answer(() => Client.DismantlePiece(below));
         _rig.Run(1.5);
 
         Assert.InRange(Client.Feet.Y - floor.Y, -0.03, 0.03);
