@@ -67,6 +67,7 @@ public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
         await _player.SelectAsync("foundation");
         var ground = Spawn.At(SiteX, SiteZ).Place.RelativeTo(default);
         await _player.LookAtAsync([ground.X, ground.Y, -ground.Z]);
+        await _player.RestAsync();
         await Wait.UntilAsync(
             async () => (_grid = await _player.PreviewAsync()) is [var x, _, var z, ..] && Math.Abs(x - ground.X) + Math.Abs(z + ground.Z) < 0.2,
             "the foundation fits");

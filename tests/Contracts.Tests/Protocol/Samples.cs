@@ -181,6 +181,7 @@ internal static class Samples
             "TradeOffer" => TradeOffer.TryRead(bytes, out _),
             "PlanetHello" => PlanetHello.TryRead(bytes, out _),
             "ServerTime" => ServerTime.TryRead(bytes, out _),
+            "PlantedKinds" => PlantedKinds.TryRead(bytes, out _),
             "StructuresHeld" => StructuresHeld.TryRead(bytes, out _, new (StructureCell, StructureDigest)[StructuresHeld.CellsMax], out _),
             "StructureUpdates" => StructureUpdates.TryRead(bytes, out _, out _),
             "GameHello" => GameHello.TryRead(bytes, out _),

@@ -73,6 +73,8 @@ namespace CookbookGame
 
     public static class PieceNumber
     {
+        public const int Slab = 1;
+        public const int Panel = 2;
     }
 
     public static class PlantNumber
@@ -172,6 +174,45 @@ namespace CookbookGame
         public long ReportedAt;
 
         int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 11;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Clan : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public ulong Members0Value;
+        public bool Members0IsPlayer;
+        public ulong Members1Value;
+        public bool Members1IsPlayer;
+        public ulong Members2Value;
+        public bool Members2IsPlayer;
+        public ulong Members3Value;
+        public bool Members3IsPlayer;
+        public ulong Members4Value;
+        public bool Members4IsPlayer;
+        public ulong Members5Value;
+        public bool Members5IsPlayer;
+        public ulong Members6Value;
+        public bool Members6IsPlayer;
+        public ulong Members7Value;
+        public bool Members7IsPlayer;
+        public ulong Members8Value;
+        public bool Members8IsPlayer;
+        public ulong Members9Value;
+        public bool Members9IsPlayer;
+        public ulong Members10Value;
+        public bool Members10IsPlayer;
+        public ulong Members11Value;
+        public bool Members11IsPlayer;
+        public ulong Members12Value;
+        public bool Members12IsPlayer;
+        public ulong Members13Value;
+        public bool Members13IsPlayer;
+        public ulong Members14Value;
+        public bool Members14IsPlayer;
+        public ulong Members15Value;
+        public bool Members15IsPlayer;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 12;
     }
 
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
@@ -299,6 +340,19 @@ namespace CookbookGame
         public ushort PartyNamedType;
 
         int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 25;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Allegiance : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public ulong ClanIdValue;
+        public bool ClanIdIsPlayer;
+        public long ClanPlaceX;
+        public long ClanPlaceY;
+        public long ClanPlaceZ;
+        public ushort ClanNamedType;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 26;
     }
 
     [StructLayout(LayoutKind.Sequential, Pack = 1)]

@@ -69,6 +69,11 @@ enum {
 };
 
 enum {
+    COOKBOOK_PIECE_SLAB = 1,
+    COOKBOOK_PIECE_PANEL = 2,
+};
+
+enum {
     COOKBOOK_ENTITY_TARGET = 1,
     COOKBOOK_ENTITY_LIVE_GRENADE = 2,
     COOKBOOK_ENTITY_PET = 3,
@@ -138,6 +143,42 @@ typedef struct cookbook_keeper {
     uint16_t address_named_type;
     int64_t reported_at;
 } cookbook_keeper;
+
+enum { COOKBOOK_COMPONENT_CLAN = 12 };
+typedef struct cookbook_clan {
+    uint64_t members_0_value;
+    uint8_t members_0_is_player /* 0 or 1 */;
+    uint64_t members_1_value;
+    uint8_t members_1_is_player /* 0 or 1 */;
+    uint64_t members_2_value;
+    uint8_t members_2_is_player /* 0 or 1 */;
+    uint64_t members_3_value;
+    uint8_t members_3_is_player /* 0 or 1 */;
+    uint64_t members_4_value;
+    uint8_t members_4_is_player /* 0 or 1 */;
+    uint64_t members_5_value;
+    uint8_t members_5_is_player /* 0 or 1 */;
+    uint64_t members_6_value;
+    uint8_t members_6_is_player /* 0 or 1 */;
+    uint64_t members_7_value;
+    uint8_t members_7_is_player /* 0 or 1 */;
+    uint64_t members_8_value;
+    uint8_t members_8_is_player /* 0 or 1 */;
+    uint64_t members_9_value;
+    uint8_t members_9_is_player /* 0 or 1 */;
+    uint64_t members_10_value;
+    uint8_t members_10_is_player /* 0 or 1 */;
+    uint64_t members_11_value;
+    uint8_t members_11_is_player /* 0 or 1 */;
+    uint64_t members_12_value;
+    uint8_t members_12_is_player /* 0 or 1 */;
+    uint64_t members_13_value;
+    uint8_t members_13_is_player /* 0 or 1 */;
+    uint64_t members_14_value;
+    uint8_t members_14_is_player /* 0 or 1 */;
+    uint64_t members_15_value;
+    uint8_t members_15_is_player /* 0 or 1 */;
+} cookbook_clan;
 
 enum { COOKBOOK_COMPONENT_FEET = 13 };
 typedef struct cookbook_feet {
@@ -238,6 +279,16 @@ typedef struct cookbook_membership {
     int64_t party_place_z;
     uint16_t party_named_type;
 } cookbook_membership;
+
+enum { COOKBOOK_COMPONENT_ALLEGIANCE = 26 };
+typedef struct cookbook_allegiance {
+    uint64_t clan_id_value;
+    uint8_t clan_id_is_player /* 0 or 1 */;
+    int64_t clan_place_x;
+    int64_t clan_place_y;
+    int64_t clan_place_z;
+    uint16_t clan_named_type;
+} cookbook_allegiance;
 
 enum { COOKBOOK_COMPONENT_BRAWLER = 30 };
 typedef struct cookbook_brawler {

@@ -63,6 +63,7 @@ public sealed class CookbookTests
         Assert.Equal(ActionRefusal.None, player.Perform(new Lob(new Vector3(0, 1, 2))));
         Assert.Equal(ActionRefusal.NotCarried, player.Perform(new Lob(default)));
         rig.RunUntil(() => !rig.Entities.Any(entity => entity.IsOfGame));
+        rig.Run(ProtocolLimits.TickRate);
 
         Assert.Equal(isBlown ? [-1, 0] : [], rig.Owner.Terrain.Chunks.Select(chunk => chunk.X).Distinct().Order());
         Assert.Equal(0u, player.State.Inventory.Total);

@@ -99,7 +99,7 @@ public class ChunkDeltaTests
         Assert.Equal(
             "01e80300000100" + "022c" + "6000000000000000" + "01" + "00" + "e1030000" + "00000000",
             Convert.ToHexStringLower(Encoded(Delta(old))));
-        Assert.Equal(182_791, ChunkDelta.DeltaBytesMax);
+        Assert.Equal(230_793, ChunkDelta.DeltaBytesMax);
     }
 
     [Fact]
