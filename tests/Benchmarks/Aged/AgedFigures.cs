@@ -90,9 +90,10 @@ internal static class AgedFigures
     }
 
     /// <summary>Of any player, among the gaps between applied inputs that overlap a failover.</summary>
+    /// <remarks>A report has only the longest gap that ends in each second, which may be one that began after the failover.</remarks>
     public static TimeSpan LongestPause(CrowdReport report, DateTimeOffset from, TimeSpan length) => TimeSpan.FromMilliseconds(
-        report.LongestGaps.Where(gap => gap.From < from + length && gap.From.AddMilliseconds(gap.Milliseconds) > from)
-            .Max(gap => gap.Milliseconds));
+        report.LongestGaps.Where(gap => gap.From < from + length + TimeSpan.FromSeconds(1))
+            .Where(gap => gap.From.AddMilliseconds(gap.Milliseconds) > from).Max(gap => gap.Milliseconds));
 
     public static async Task UntilCalmAsync(RunningMesh mesh, int seconds)
     {
