@@ -163,7 +163,7 @@ internal static class BuildRules
     private static bool IsOnPiece(SolidStructures? solids, DoubleVector corner)
     {
         const float overhangMetres = 0.2f;
-        foreach (ref readonly var box in solids?.Scenery is { } scenery ? scenery.Boxes.PiecesNear(corner).All.AsSpan() : default)
+        foreach (ref readonly var box in solids?.Scenery is { } scenery ? scenery.Boxes.PiecesNear(corner).AsSpan() : default)
         {
             if (box.SquareMetresTo(corner) < overhangMetres * overhangMetres)
                 return true;

@@ -12,24 +12,68 @@ namespace PlanetarySurvival.World.Structures;
 /// </summary>
 internal sealed class SceneryBoxes(Scenery scenery)
 {
-    private const int PieceCellMetres = CellBoxes.EdgeMetres;
+    private const int PieceCellMetres = 4;
     private const int PlantCellMetres = 8;
 
-    /// <summary>Beyond this many cells and boxes, about 30 MB, all are forgotten.</summary>
+    /// <summary>Beyond this many cells and boxes, about 20 MB, all are forgotten.</summary>
     private const int WeightMax = 200_000;
 
+    /// <summary>The same for the cubes.</summary>
+    private const int CubeWeightMax = 50_000;
+
+    /// <summary>A walking body asks for the boxes within this distance of its line.</summary>
+    private const float WalkMetres = 0.9f;
+
     // From a cell's middle to its corners, and from there to what can be touched.
+    private const float CubeMetres = 0.9f + WalkMetres;
     private const double PieceMetres = PieceCellMetres * 0.8661 + SolidStructures.ReachMetres;
     private const double PlantMetres = PlantCellMetres * 0.8661 + SolidStructures.ReachMetres;
 
     private readonly Dictionary<long, PieceCell> _pieceCells = [];
+    private readonly Dictionary<long, (uint Revision, SolidBox[] OfCell, SolidBox[] Boxes)> _cubes = [];
     private readonly Dictionary<long, PlantCell> _plantCells = [];
     private readonly List<Piece> _pieces = [];
     private readonly List<Plant> _plants = [];
     private readonly List<SolidBox> _boxes = [];
     private int _weight;
+    private int _cubeWeight;
 
-    public CellBoxes PiecesNear(DoubleVector place)
+    /// <summary>
+    /// Those of <see cref="PiecesNear(DoubleVector)"/> that may be within a distance of a body's <see cref="BodyLine"/>. In a house a cell
+    /// has 15 kB of boxes, too much to read in each step, so each cubic metre gets a copy of the dozen that a walking body may touch.
+    /// </summary>
+    public ReadOnlySpan<SolidBox> PiecesNear(DoubleVector feet, float metres)
+    {
+        if (metres > WalkMetres)
+            return PiecesNear(feet);
+
+        var key = CellOf(feet, edge: 1, out var middle);
+        if (_cubes.TryGetValue(key, out var cube) && cube.Revision == scenery.Field.Revision)
+            return cube.Boxes;
+
+        var ofCell = PiecesNear(feet);
+        if (ofCell.Length == 0)
+            return default;
+
+        if (ofCell != cube.OfCell)
+        {
+            if (_cubeWeight > CubeWeightMax)
+            {
+                _cubes.Clear();
+                _cubeWeight = 0;
+            }
+
+            _boxes.Clear();
+            new BodyLine(middle).AddWithin(CubeMetres, ofCell, _boxes);
+            cube.Boxes = [.. _boxes];
+            _cubeWeight += 1 + _boxes.Count;
+        }
+
+        _cubes[key] = (scenery.Field.Revision, ofCell, cube.Boxes);
+        return cube.Boxes;
+    }
+
+    public SolidBox[] PiecesNear(DoubleVector place)
     {
         var key = CellOf(place, PieceCellMetres, out var middle);
         if (_pieceCells.TryGetValue(key, out var cell) && cell.Revision == scenery.Field.Revision)
@@ -49,12 +93,12 @@ internal sealed class SceneryBoxes(Scenery scenery)
         }
 
         if (isEmpty && cell is null)
-            return CellBoxes.None;
+            return [];
 
         if (!isSame)
         {
-            _weight -= 1 + cell?.Boxes.All.Length ?? 0;
-            cell = new PieceCell(new CellBoxes(Kept(BoxesOf(chunks, middle)), middle)) { Chunks = chunks };
+            _weight -= 1 + cell?.Boxes.Length ?? 0;
+            cell = new PieceCell(Kept(BoxesOf(chunks, middle))) { Chunks = chunks };
             _pieceCells[key] = cell;
         }
 
@@ -140,11 +184,11 @@ internal sealed class SceneryBoxes(Scenery scenery)
         private ChunkScenery? _first;
     }
 
-    private sealed class PieceCell(CellBoxes boxes)
+    private sealed class PieceCell(SolidBox[] boxes)
     {
         public EightChunks Chunks;
 
-        public CellBoxes Boxes => boxes;
+        public SolidBox[] Boxes => boxes;
 
         public uint Revision { get; set; }
     }

@@ -93,12 +93,11 @@ public sealed partial class SolidStructures
     /// <param name="place">Metres from the planet's centre.</param>
     internal NearBoxes Near(DoubleVector place) => Scenery is null
         ? new NearBoxes(StructuresNear(place), default, default)
-        : new NearBoxes(StructuresNear(place), Scenery.Boxes.PiecesNear(place).All, Scenery.Boxes.PlantsNear(place));
+        : new NearBoxes(StructuresNear(place), Scenery.Boxes.PiecesNear(place), Scenery.Boxes.PlantsNear(place));
 
     /// <summary>
-    /// Those of the boxes <see cref="Near"/> a body's feet that come within a distance of the line through it (see
-    /// <see cref="CellBoxes.HalfLineMetres"/>), and maybe some more. A body tests each a dozen times in a step, and a house has a
-    /// hundred near it.
+    /// Those of the boxes <see cref="Near"/> a body's feet that come within a distance of its <see cref="BodyLine"/>, and maybe some more.
+    /// A body tests each a dozen times in a step, and a house has a hundred near it.
     /// </summary>
     /// <param name="feet">Metres from the planet's centre.</param>
     /// <param name="metres">The distance.</param>
@@ -108,24 +107,12 @@ public sealed partial class SolidStructures
         if (Scenery is null)
             return StructuresNear(feet);
 
-        var boxes = isWide ? _wide : _close;
-        var up = feet.NormalizedOr(default);
-        var middle = feet + up * (PlayerSize.HeightMetres / 2);
-        var ball = metres + CellBoxes.HalfLineMetres;
+        var (boxes, line) = (isWide ? _wide : _close, new BodyLine(feet));
         boxes.Clear();
-        Keep(StructuresNear(feet));
-        Scenery.Boxes.PiecesNear(feet).AddWithin(feet, up, metres, boxes);
-        Keep(Scenery.Boxes.PlantsNear(feet));
+        line.AddWithin(metres, StructuresNear(feet), boxes);
+        line.AddWithin(metres, Scenery.Boxes.PiecesNear(feet, metres), boxes);
+        line.AddWithin(metres, Scenery.Boxes.PlantsNear(feet), boxes);
         return CollectionsMarshal.AsSpan(boxes);
-
-        void Keep(ReadOnlySpan<SolidBox> near)
-        {
-            foreach (ref readonly var box in near)
-            {
-                if (box.SquareMetresTo(middle) <= ball * ball)
-                    boxes.Add(box);
-            }
-        }
     }
 
     private ReadOnlySpan<SolidBox> StructuresNear(DoubleVector place)
