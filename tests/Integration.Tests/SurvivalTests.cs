@@ -78,7 +78,7 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Pha
     {
         using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(Name, Walker.Password);
-        await Spawn.At(-80, 80).SaveAsync(mesh, Name);
+        await Spawn.At(-84, 90).SaveAsync(mesh, Name);
         for (var i = 0; i < 2; i++)
             await mesh.OpsAsync("give", Name, "40 bandage, 4 brick, 1 armour", "--key", "kit", "--wait", "0");
 

@@ -47,7 +47,8 @@ internal sealed class GameStage(
     public void Plant(ulong kinds)
     {
         context.Planted = kinds;
-        if ((context.Content.HasScenery || terrain.WithScenery.Count > 0) && solids.Scenery?.Planted != kinds)
+        if ((context.Content.HasScenery || terrain.WithScenery.Count > 0) &&
+            (solids.Scenery?.Planted != kinds || solids.Scenery.Content != context.Content))
             solids.Scenery = new Scenery(terrain.Field, context.Content, kinds);
     }
 

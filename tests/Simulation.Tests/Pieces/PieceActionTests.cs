@@ -174,6 +174,19 @@ public sealed class PieceActionTests
     }
 
     [Fact]
+    public void A_server_that_has_pieces_before_it_activates_the_game_knows_their_kinds_afterwards()
+    {
+        var piece = Town.Base(Town.GridAt(GameRig.Planet, 30, 30)).First();
+        var (server, row) = (new Plot().Rig.Replica, Town.Rows([piece])[0]);
+        server.Terrain.TryTake(row.Chunk, row.Stamp, isChange: false, row.Delta);
+        server.Plant(0);
+
+        server.ActivateGame();
+
+        Assert.Equal("floor", server.Solids.Scenery!.KindOf(piece).Name);
+    }
+
+    [Fact]
     public void A_client_that_names_the_game_must_read_scenery_and_one_without_a_game_gets_plain_terrain()
     {
         var plot = new Plot();
