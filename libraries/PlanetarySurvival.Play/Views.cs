@@ -39,60 +39,60 @@ internal static class Views
 
     public static object Frame(
         GameClient client, GameView game, Aim? aim, PieceSite? site, EntityId target, bool isTerrainComplete, int recentres) => new
-    {
-        Type = "frame",
-        client.State,
-        Problem = client.Problem.Text,
-        client.QueuePosition,
-        client.Server,
-        RoundTrip = client.Network.RoundTrip.TotalMilliseconds,
-        Network = new
         {
-            Lag = client.Network.InputLag.TotalMilliseconds,
-            Loss = Math.Max(client.Network.LossIn, client.Network.LossOut),
-            client.Network.IsServerBusy,
-            client.Network.IsDownloadLimited,
-            client.Network.IsUploadLimited,
-        },
-        IsTerrainComplete = isTerrainComplete,
-        World = client.Region.IsNone ? null : new
-        {
-            Centre = default(WorldPosition).RelativeTo(client.Origin),
-            Water = client.Planet!.WaterMetres,
-            Fields = client.Planet.Fields.ToDictionary(name => name, name => client.Planet.FieldAt(name, client.Position)),
-            Region = client.Region.ToString(),
-            Feet = client.Me.Body.Position,
-            FeetInPlayArea = client.PlayArea.To(client.Me.Body).Position,
-            Recentres = recentres,
-            client.Body.Fuel,
-            client.Progress.Experience,
-            Learned = client.Content.Technologies.Select(technology => technology.Number).Where(client.Progress.Knows).ToArray(),
-            Inventory = Items(client.Items),
-            Components = game.ComponentsOf(client, client.Player),
-            Target = target.IsNone ? null : new
+            Type = "frame",
+            client.State,
+            Problem = client.Problem.Text,
+            client.QueuePosition,
+            client.Server,
+            RoundTrip = client.Network.RoundTrip.TotalMilliseconds,
+            Network = new
             {
-                Id = $"{target.Value}",
-                target.IsPlayer,
-                Name = target.IsPlayer ? client.NameOf(new PlayerId(target.Value)) : null,
-                Text = $"{target}",
-                Components = game.ComponentsOf(client, target),
+                Lag = client.Network.InputLag.TotalMilliseconds,
+                Loss = Math.Max(client.Network.LossIn, client.Network.LossOut),
+                client.Network.IsServerBusy,
+                client.Network.IsDownloadLimited,
+                client.Network.IsUploadLimited,
             },
-            Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}", Label = LabelOf(aim.Scenery, client) },
-            Site = site is var (kind, placement, refusal) ? new { Piece = kind.Number, Placement = placement, Refusal = refusal } : null,
-            Others = client.Others.ToArray()
-                .Select(other => new { Id = $"{other.Id}", Name = client.NameOf(other.Id), other.Body, other.Head, other.Left, other.Right }).ToArray(),
-            Crowd = CrowdMessage.ToBytes(client.Crowd),
-            Bodies = client.Bodies.ToArray().Select(body => new
+            IsTerrainComplete = isTerrainComplete,
+            World = client.Region.IsNone ? null : new
             {
-                Id = $"{body.Id.Value}",
-                body.Centre,
-                body.Shape,
-                body.Type,
-                Item = body.ItemId.Number,
-                Components = game.ComponentsOf(client, body.Id),
-            }).ToArray(),
-        },
-    };
+                Centre = default(WorldPosition).RelativeTo(client.Origin),
+                Water = client.Planet!.WaterMetres,
+                Fields = client.Planet.Fields.ToDictionary(name => name, name => client.Planet.FieldAt(name, client.Position)),
+                Region = client.Region.ToString(),
+                Feet = client.Me.Body.Position,
+                FeetInPlayArea = client.PlayArea.To(client.Me.Body).Position,
+                Recentres = recentres,
+                client.Body.Fuel,
+                client.Progress.Experience,
+                Learned = client.Content.Technologies.Select(technology => technology.Number).Where(client.Progress.Knows).ToArray(),
+                Inventory = Items(client.Items),
+                Components = game.ComponentsOf(client, client.Player),
+                Target = target.IsNone ? null : new
+                {
+                    Id = $"{target.Value}",
+                    target.IsPlayer,
+                    Name = target.IsPlayer ? client.NameOf(new PlayerId(target.Value)) : null,
+                    Text = $"{target}",
+                    Components = game.ComponentsOf(client, target),
+                },
+                Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}", Label = LabelOf(aim.Scenery, client) },
+                Site = site is var (kind, placement, refusal) ? new { Piece = kind.Number, Placement = placement, Refusal = refusal } : null,
+                Others = client.Others.ToArray()
+                .Select(other => new { Id = $"{other.Id}", Name = client.NameOf(other.Id), other.Body, other.Head, other.Left, other.Right }).ToArray(),
+                Crowd = CrowdMessage.ToBytes(client.Crowd),
+                Bodies = client.Bodies.ToArray().Select(body => new
+                {
+                    Id = $"{body.Id.Value}",
+                    body.Centre,
+                    body.Shape,
+                    body.Type,
+                    Item = body.ItemId.Number,
+                    Components = game.ComponentsOf(client, body.Id),
+                }).ToArray(),
+            },
+        };
 
     public static object Result(ActionResult result, string kind) => new
     {
