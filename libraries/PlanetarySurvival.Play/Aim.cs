@@ -21,7 +21,8 @@ internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
         var ray = new GroundRayQuestion(pointer.Position, Vector3.Transform(Vector3.UnitZ, pointer.Rotation), ReachMetres);
         var aim = GroundQueries.TryRaycast(client.Field!, client.Origin, ray, out var ground) ? new Aim(ground.Position, ground.Normal) : null;
         var nearest = aim is null ? ReachMetres : ground.DistanceMetres;
-        if (client.PointAt(ray.From, ray.Direction) is { } hit && Vector3.Distance(hit.Place, ray.From) is var distance && distance < nearest)
+        if (client.PointAt(ray.From, ray.Direction) is { } hit &&
+            Vector3.Distance(hit.Place, ray.From) is var distance && distance < nearest)
         {
             // Just before its surface, which would otherwise be in the way of a hand that reaches for it.
             aim = new Aim(hit.Place - ray.Direction * 0.01f, -ray.Direction) { Scenery = hit };

@@ -77,10 +77,13 @@ internal static class Views
                     Text = $"{target}",
                     Components = game.ComponentsOf(client, target),
                 },
-                Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}", Label = LabelOf(aim.Scenery, client) },
-                Site = site is var (kind, placement, refusal) ? new { Piece = kind.Number, Placement = placement, Refusal = refusal } : null,
+                Aim = aim is null ? null
+                    : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}", Label = LabelOf(aim.Scenery, client) },
+                Site = site is var (kind, placement, refusal) ? new { Piece = kind.Number, Placement = placement, Refusal = refusal }
+                    : null,
                 Others = client.Others.ToArray()
-                .Select(other => new { Id = $"{other.Id}", Name = client.NameOf(other.Id), other.Body, other.Head, other.Left, other.Right }).ToArray(),
+                    .Select(one => new { Id = $"{one.Id}", Name = client.NameOf(one.Id), one.Body, one.Head, one.Left, one.Right })
+                    .ToArray(),
                 Crowd = CrowdMessage.ToBytes(client.Crowd),
                 Bodies = client.Bodies.ToArray().Select(body => new
                 {

@@ -32,7 +32,8 @@ internal static class Wire
             JsonSerializer.Deserialize<Request>(JsonSerializer.SerializeToUtf8Bytes(request, Json), Json);
 
         using var unconnected = new GameClient(new PlayerLogin(gateway, login.Name, login.Password));
-        foreach (var message in (object[])[Views.Content(unconnected.Content), Views.Frame(unconnected, null!, null, null, default, false, 0)])
+        var frame = Views.Frame(unconnected, null!, null, null, default, false, 0);
+        foreach (var message in (object[])[Views.Content(unconnected.Content), frame])
             JsonSerializer.SerializeToUtf8Bytes(message, Json);
     }
 

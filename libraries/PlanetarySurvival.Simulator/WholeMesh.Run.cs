@@ -243,7 +243,8 @@ internal sealed partial class WholeMesh
         if (withScenery || (server.SceneryOf(chunk) is null && server.DeltaOf(chunk)?.Version == client.DeltaOf(chunk)?.Version))
             return new TerrainLedger(server).Encode(chunk).SequenceEqual(new TerrainLedger(client).Encode(chunk));
 
-        return client.SceneryOf(chunk) is null && Enumerable.Range(0, ChunkId.Voxels).All(index => Voxel(server, index) == Voxel(client, index));
+        return client.SceneryOf(chunk) is null &&
+            Enumerable.Range(0, ChunkId.Voxels).All(index => Voxel(server, index) == Voxel(client, index));
 
         (sbyte, byte)? Voxel(VoxelField field, int index) =>
             field.DeltaOf(chunk) is { } delta && delta.TryGet(index, out var density, out var material) ? (density, material) : null;

@@ -11,8 +11,8 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// The pieces and plants within about 180 m of a client's player, as batches for instanced drawing. Call <see cref="Update"/> in each frame,
-/// and then <see cref="TryTake"/> until it returns false. Use it on the thread that steps the client.
+/// The pieces and plants within about 180 m of a client's player, as batches for instanced drawing. Call <see cref="Update"/> in each
+/// frame, and then <see cref="TryTake"/> until it returns false. Use it on the thread that steps the client.
 /// </summary>
 /// <param name="client">Its game has the kinds.</param>
 public sealed class SceneryBatches(GameClient client)

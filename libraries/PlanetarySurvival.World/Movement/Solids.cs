@@ -13,7 +13,7 @@ internal readonly ref struct Solids
     /// <summary>Deep in rock the field flattens, and a push along it can throw a body hundreds of metres into the air.</summary>
     private const double PushMetresMax = 6;
 
-    /// <summary>From a body's axis to what it can touch at its place: its radius, what a sphere feels beyond that, and a push aside.</summary>
+    /// <summary>How far from its axis a body can touch a box: its radius, the contact margin, and room to be pushed aside.</summary>
     private const float CloseMetres = 0.8f;
 
     public readonly VoxelField Field;

@@ -147,7 +147,8 @@ internal static class BuildRules
         new GroundReader(field).MaterialAt(Place(structure) - Axes(structure).Y.ToDouble() * (structure.Shape.HalfY + 1));
 
     /// <summary>Whether the outer boxes of two structures overlap.</summary>
-    public static bool Overlap(in BodyRecord structure, in BodyRecord other) => SolidBox.Around(structure).Overlaps(SolidBox.Around(other), 0);
+    public static bool Overlap(in BodyRecord structure, in BodyRecord other) =>
+        SolidBox.Around(structure).Overlaps(SolidBox.Around(other), 0);
 
     /// <summary>Whether the solid parts of two structures overlap. Those of a structure that stands inside a hollow one do not.</summary>
     public static bool Overlap(StructureKind kind, in BodyRecord structure, StructureKind otherKind, in BodyRecord other)

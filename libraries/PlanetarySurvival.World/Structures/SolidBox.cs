@@ -79,7 +79,8 @@ internal readonly struct SolidBox(
     public DoubleVector NearestTo(DoubleVector place)
     {
         var (own, half) = (Axes.In(FloatVector.From(place - Centre)), Shape.Half);
-        var nearest = new FloatVector(Math.Clamp(own.X, -half.X, half.X), Math.Clamp(own.Y, -half.Y, half.Y), Math.Clamp(own.Z, -half.Z, half.Z));
+        var nearest = new FloatVector(
+            Math.Clamp(own.X, -half.X, half.X), Math.Clamp(own.Y, -half.Y, half.Y), Math.Clamp(own.Z, -half.Z, half.Z));
         return Centre + Axes.Out(nearest).ToDouble();
     }
 
@@ -137,7 +138,9 @@ internal readonly struct SolidBox(
 
     private float SquareBeyond(float x, float y, float z)
     {
-        (x, y, z) = (x - Shape.HalfX, y - Shape.HalfY, z - Shape.HalfZ);
+        x -= Shape.HalfX;
+        y -= Shape.HalfY;
+        z -= Shape.HalfZ;
 
         // Twice the positive part of each, without a branch.
         return new FloatVector(x + Math.Abs(x), y + Math.Abs(y), z + Math.Abs(z)).LengthSquared * 0.25f;
