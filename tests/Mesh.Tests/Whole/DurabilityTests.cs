@@ -82,7 +82,9 @@ public sealed class DurabilityTests
 
     /// <summary>One player meets several waits for a slow disk in turn, such as a migration and then a boundary crossing.</summary>
     [Theory]
+    [InlineData(3)]
     [InlineData(24)]
+    [InlineData(29)]
     [InlineData(43)]
     public void The_waits_for_slow_disks_do_not_add_up_to_a_stall(int seed) => HoldsCheckpointWithSlowDisks(seed);
 

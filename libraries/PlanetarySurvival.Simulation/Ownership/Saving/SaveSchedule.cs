@@ -39,6 +39,7 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Te
     private const uint HeldTicksMax = 15 * ProtocolLimits.TickRate;
 
     private uint _diskAnsweredTick;
+    private uint _lastFlushTicks;
     private (uint Tick, int Count) _lateAnswers;
 
     /// <summary>
@@ -51,7 +52,11 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Te
     {
         // One flush answers for several regions.
         if (_lateAnswers.Tick != context.Tick)
-            _lateAnswers = (context.Tick, context.Tick - _diskAnsweredTick >= JournalWaitTicksMax ? _lateAnswers.Count + 1 : 0);
+        {
+            _lastFlushTicks = context.Tick - _diskAnsweredTick;
+            _lateAnswers = (context.Tick, _lastFlushTicks >= JournalWaitTicksMax ? _lateAnswers.Count + 1 : 0);
+        }
+
         _diskAnsweredTick = context.Tick;
     }
 
@@ -60,7 +65,6 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Te
         // All regions share the disk. If each waited its own second, a player who crosses several would wait for all of them in turn.
         if (!regions.Due.Exists(AwaitsJournal))
             _diskAnsweredTick = context.Tick;
-        var isDiskStalled = context.Tick - _diskAnsweredTick > JournalWaitTicksMax;
         foreach (var region in regions.Due)
         {
             // An unconfirmed handover may yet be undone, so nothing of it becomes durable (rule L8).
@@ -68,7 +72,7 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Te
                 continue;
 
             var saves = region.Durability;
-            if (isDiskStalled || AvoidsDisk(region) || IsHandOverLate(region) ? AwaitsJournal(region) : IsHeldBackByJournal(region))
+            if (IsDiskStalled(region) || AvoidsDisk(region) || IsHandOverLate(region) ? AwaitsJournal(region) : IsHeldBackByJournal(region))
                 region.Log.BypassJournal();
             if (saves.PendingSave is { } pending ? IsOutdated(region, pending) : region.IsAuthoritative && IsDue(region))
                 Prepare(region);
@@ -219,6 +223,13 @@ internal sealed class SaveSchedule(TickContext context, OwnedRegions regions, Te
         (save.Journal == JournalUse.None || region.Log.Journaled >= save.Number);
 
     private static bool AwaitsJournal(OwnedRegion region) => !region.Lease.HasEnded && region.Log.IsJournaled && region.Log.Journaled < region.Log.Number;
+
+    /// <summary>
+    /// A player who crosses a border waits for several flushes in a row. After a long one, the next therefore gets only half a second,
+    /// while the database can take the journal's place.
+    /// </summary>
+    private bool IsDiskStalled(OwnedRegion region) => context.Tick - _diskAnsweredTick >
+        (_lastFlushTicks > ShortJournalWaitTicksMax && !region.Durability.IsDatabaseSlow ? ShortJournalWaitTicksMax : JournalWaitTicksMax);
 
     private bool IsHandOverLate(OwnedRegion region) =>
         region.Durability.PrefersDatabase && context.Tick - region.Lifecycle.LogClosedTick > ShortJournalWaitTicksMax;
