@@ -17,6 +17,9 @@ public sealed class CookbookGame : IGame
 
     public TimeSpan Day { get; init; } = TimeSpan.FromDays(1);
 
+    /// <summary>How long a claim may be abandoned before its post and its pieces begin to decay.</summary>
+    public int ClaimGraceDays { get; init; } = Upkeep.GraceDays;
+
     public void Define(GameBuilder game)
     {
         game.Content("items.json");
@@ -34,7 +37,7 @@ public sealed class CookbookGame : IGame
         Auctions.Define(game, length: 2 * Hour);
         SupplyDrops.Define(game, period: Hour);
         Prospects.Define(game);
-        Upkeep.Define(game, Day);
+        Upkeep.Define(game, Day, ClaimGraceDays);
         Charges.Define(game);
         Parties.Define(game);
         Clubs.Define(game);

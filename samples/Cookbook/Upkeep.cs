@@ -22,12 +22,12 @@ public static class Upkeep
     private const uint DaysToRuin = 5;
     private const double HomeMetres = 30;
 
-    public static void Define(GameBuilder game, TimeSpan day)
+    public static void Define(GameBuilder game, TimeSpan day, int claimGraceDays = GraceDays)
     {
         foreach (var type in (string[])[Wall, "storage", "habitat", Claims.Post])
             game.Structure(type).With<Tended>();
         game.Every<Tended>(ticks: 180, (c, ref tended) => Watch(c, ref tended, (long)day.TotalMilliseconds));
-        game.OnMessage<Inspection, Tended>((c, _, ref tended) => Inspect(c, tended, (long)day.TotalMilliseconds));
+        game.OnMessage<Inspection, Tended>((c, _, ref tended) => Inspect(c, tended, (long)day.TotalMilliseconds, claimGraceDays));
     }
 
     // A system runs only while a player is near. That also finds the structures which are older than this rule.
@@ -44,11 +44,11 @@ public static class Upkeep
     }
 
     // After downtime it runs late and only once, so a world that was off has not fallen apart.
-    private static void Inspect(GameContext c, Tended tended, long day)
+    private static void Inspect(GameContext c, Tended tended, long day, int claimGraceDays)
     {
         var condition = c.ConditionOf(c.Self)!.Value;
         var points = (condition.Strength + DaysToRuin - 1) / DaysToRuin;
-        var isAbandoned = c.Now - tended.At > GraceDays * day;
+        var isAbandoned = c.Now - tended.At > (condition.Type == Claims.Post ? claimGraceDays : GraceDays) * day;
 
         // On behalf of the post's owner, whom the claim lets do that.
         if (condition.Type == Claims.Post && isAbandoned)

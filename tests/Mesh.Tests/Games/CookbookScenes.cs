@@ -32,16 +32,10 @@ internal static class CookbookScenes
 
     public static MeshSimulator Simulator(params IEnumerable<string> names)
     {
-        // Days pass only for the scene that waits for decay, since an abandoned claim post falls apart too.
-        var daysPass = names.Contains("upkeep and charges");
-        var game = new GameDefinition(new CookbookGame { Hour = TimeSpan.FromSeconds(1.5), Day = TimeSpan.FromSeconds(daysPass ? 0.6 : 600) });
+        // The raided claim must outlast the run, although its owner never plays.
+        var cookbook = new CookbookGame { Hour = TimeSpan.FromSeconds(1.5), Day = TimeSpan.FromSeconds(0.6), ClaimGraceDays = 1000 };
+        var game = new GameDefinition(cookbook);
         var simulator = names.Aggregate(WorldScenes.Populated(new MeshSimulator(game)), (scenes, name) => Scenes[name](scenes));
-        if (!daysPass)
-        {
-            simulator.Always("the claimed ground is untouched", world => !world.EditedChunks.ContainsKey(ChunkAt(-1, Estate)) &&
-                !world.EditedChunks.ContainsKey(ChunkAt(1, Estate)));
-        }
-
         AddsUp("coin", world => Clans.FirstDepositMin * world.All<Clan>().Count());
         AddsUp("grain", _ => 0);
         AddsUp("boots", _ => 0);
@@ -64,6 +58,8 @@ internal static class CookbookScenes
     private static MeshSimulator Raid(MeshSimulator simulator) => simulator
         .WithStructure(Claims.Post, 3, Estate)
         .WithBot(-3, Estate + 2, Plunder, ("grenade", 200), ("stone", 640))
+        .Always("the claimed ground is untouched", world => !world.EditedChunks.ContainsKey(ChunkAt(-1, Estate)) &&
+            !world.EditedChunks.ContainsKey(ChunkAt(1, Estate)))
         .Sometimes("a grenade blows a crater", world => world.EditedChunks.ContainsKey(ChunkAt(-1, Estate + 25)));
 
     // It never steers, because what it knows of its place can be seconds old.
