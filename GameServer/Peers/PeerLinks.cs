@@ -352,6 +352,12 @@ internal sealed partial class PeerLinks : BackgroundService
     // False if the queue is full: the link must end.
     private bool Receive(PeerLink link, ReadOnlyMemory<byte> payload)
     {
+        if (link.IsInboundBehind && _simulation.IsDroppable(payload.Span[1..]))
+        {
+            _metrics.PacketDropped(DropReason.PeerBehind);
+            return true;
+        }
+
         var frames = Interlocked.Increment(ref link.InboundFrames);
         var bytes = Interlocked.Add(ref link.InboundBytes, payload.Length);
         _inbound.EnqueueAlways(new PeerEvent(link, PeerEventKind.Frame, payload));

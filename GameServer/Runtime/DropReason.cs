@@ -50,6 +50,9 @@ internal enum DropReason
     /// <summary>A frame for or from a peer whose queue is full; the link is broken and made again.</summary>
     PeerQueueFull,
 
+    /// <summary>A peer's frames of voice or tracking, while the tick is behind with that peer's other frames.</summary>
+    PeerBehind,
+
     /// <summary>Coordinators' answers that came faster than the ticks took them.</summary>
     MeshQueueFull,
 }

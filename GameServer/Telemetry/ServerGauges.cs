@@ -8,6 +8,7 @@ using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Speakers;
 using PlanetarySurvival.Simulation.Status;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
@@ -49,6 +50,9 @@ internal sealed class ServerGauges
             "player_refusals_total", () => Refused(simulation.Status.Refusals),
             description: "Client packets, inputs and poses rejected by validation, by reason.");
         meter.CreateObservableCounter(
+            "stream_frames_dropped_total", () => Dropped(simulation.Speakers),
+            description: "Frames of voice and other streams that were not relayed, by reason.");
+        meter.CreateObservableCounter(
             "peer_frames_unreadable_total", () => simulation.Context.Frames.Unreadable,
             description: "Frames from other game servers that were dropped, because their kind is unknown or their fields are malformed.");
         meter.CreateObservableCounter(
@@ -73,6 +77,9 @@ internal sealed class ServerGauges
 
     private static IEnumerable<Measurement<long>> Refused(RefusalCounts counts) =>
         Enum.GetValues<Refusal>().Select(reason => new Measurement<long>(counts[(int)reason], ServerMetrics.ReasonLabel(reason)));
+
+    private static IEnumerable<Measurement<long>> Dropped(SpeakerStage speakers) =>
+        Enum.GetValues<FrameDrop>().Select(reason => new Measurement<long>(speakers.Dropped(reason), ServerMetrics.ReasonLabel(reason)));
 
     private static IEnumerable<Measurement<int>> Closed(SimulationStatus status) => Enum.GetValues<ClosureReason>()
         .Select(reason => new Measurement<int>(status.Regions.Count(region => region.Closure?.Reason == reason), ServerMetrics.ReasonLabel(reason)));

@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Client;
 // For the fault simulator, whose oracles compare the client's state with what the servers did.
 public sealed partial class GameClient
 {
-    internal IClientObserver? Observer { get; init; }
+    internal IClientObserver? Observer { get; set; }
 
     internal Session Session => _session;
 

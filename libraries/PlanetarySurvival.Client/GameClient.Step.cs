@@ -53,7 +53,9 @@ public sealed partial class GameClient
         var malformed = Statistics.Malformed;
         switch (message.IsEmpty ? MessageKind.None : (MessageKind)message[0])
         {
-            case MessageKind.Snapshot when TryRead(connection.World, message, out var snapshot):
+            case MessageKind.Snapshot when TryRead(connection.World, message, out var snapshot, out var frames):
+                if (!frames.IsEmpty)
+                    _heard.Hear(frames, snapshot.Tick, connection.Speakers, _clock.Now);
                 Observer?.OnSnapshotRead(connection, snapshot);
                 OnSnapshot(connection, snapshot);
                 break;
@@ -108,8 +110,11 @@ public sealed partial class GameClient
         Observer?.OnMessage(connection, message, isMalformed: Statistics.Malformed > malformed);
     }
 
-    private bool TryRead(SeenWorld world, ReadOnlySpan<byte> message, out Snapshot own) =>
-        _seesOthers ? world.TryRead(message, out own) : world.TryReadOwn(message, out own);
+    private bool TryRead(SeenWorld world, ReadOnlySpan<byte> message, out Snapshot own, out ReadOnlySpan<byte> frames)
+    {
+        frames = default;
+        return _seesOthers ? world.TryRead(message, out own, out frames) : world.TryReadOwn(message, out own);
+    }
 
     private void OnWelcome(ServerConnection connection, in Welcome welcome)
     {
@@ -331,7 +336,7 @@ public sealed partial class GameClient
         TellStructures();
         _report.Send(_clock.Now);
         if (_session.Primary is { Connected: true } primary && State != ClientState.Leaving)
-            _sender.Send(primary, pose);
+            _sender.Send(primary, pose, _clock.Now);
 
         _session.Send();
         _meter.Measure(_clock.Now, _session.Connections, _session.Primary);

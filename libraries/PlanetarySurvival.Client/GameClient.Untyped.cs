@@ -10,6 +10,7 @@ public sealed partial class GameClient
     internal void ReplaceGame(GameDefinition game)
     {
         _components.Game = game;
+        _spoken.Declared = _heard.Declared = game.Streams;
         OpenScenery(Scenery?.Planted ?? 0);
     }
 

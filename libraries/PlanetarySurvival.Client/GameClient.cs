@@ -9,6 +9,7 @@ using PlanetarySurvival.Client.Pacing;
 using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Client.Quality;
 using PlanetarySurvival.Client.Sessions;
+using PlanetarySurvival.Client.Streams;
 using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -92,7 +93,9 @@ public sealed partial class GameClient : IDisposable
         _surroundings = new Surroundings(_components);
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures, _components);
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
-        _sender = new InputSender(_inputs, _playback);
+        _spoken = new SpokenStreams(options.Random, Statistics) { Declared = options.Game?.Streams ?? [] };
+        _heard = new HeardStreams { Declared = _spoken.Declared };
+        _sender = new InputSender(_inputs, _playback, _spoken);
         _meter = new NetworkMeter(_inputs, _sender, _playback);
         _names = new NameCache(gateway);
         _worldGame = new WorldGameCheck(gateway, _components);

@@ -37,6 +37,7 @@ public sealed class GameDefinition
         Content = declared.Items;
         _declarePlanet = declared.DeclarePlanet;
         Blueprints = declared.Blueprints;
+        Streams = [.. declared.Streams.OrderBy(stream => (stream.Kind, stream.Number))];
         Players = declared.Players;
         Handlers = declared.Handlers;
         LootLifetime = declared.LootLifetime;
@@ -79,6 +80,9 @@ public sealed class GameDefinition
     public GameContent Content { get; }
 
     internal IReadOnlyDictionary<uint, Blueprint> Blueprints { get; }
+
+    /// <summary>In the order in which they get bandwidth.</summary>
+    internal GameStream[] Streams { get; }
 
     internal EntityType Players { get; }
 
@@ -178,6 +182,8 @@ public sealed class GameDefinition
     internal EntityType? TypeNamed(string name) => _typesByName.GetValueOrDefault(name);
 
     internal EntityType? StructureOf(ushort number) => number < NumberCount ? _structures[number] : null;
+
+    internal GameStream? StreamOf(int number) => GameStream.Find(Streams, number);
 
     internal Handler? ActionOf(byte number) => _actions[number];
 

@@ -99,6 +99,7 @@ internal sealed class Game : IDisposable
 
             FollowBuild();
             Update(before);
+            Voices.Post(_client, _game.Voice, _post);
             if (_content != _client.Content)
                 _post(Views.Content(_content = _client.Content));
             while (_scenery.TryTake(out var batch))
@@ -150,6 +151,10 @@ internal sealed class Game : IDisposable
                 case Chat chat:
                     _post(new { Type = "said", Problem = Say(chat.Text) });
                     break;
+                case Voice voice:
+                    if (_game.Voice is { } stream)
+                        _client.SendStreamFrame(stream.Number, voice.Frame);
+                    break;
                 case Report report when PlayerId.TryParse(report.Player, out var player):
                     if (!_client.Report(player))
                         _post(new { Type = "notice", Text = "The report was not sent: you are not connected, or the last one is open." });
@@ -159,8 +164,8 @@ internal sealed class Game : IDisposable
                     break;
                 default:
                     throw new ArgumentException(
-                        "After the login, a message's type must be controls, action, game, chat, blocked, block, report, return or " +
-                        "network.");
+                        "After the login, a message's type must be controls, action, game, chat, voice, blocked, block, report, " +
+                        "return or network.");
             }
         }
         catch (Exception problem) when (problem is ArgumentException or FormatException)

@@ -10,11 +10,14 @@ internal sealed class GameView(GameDefinition definition)
 
     public GameDefinition Definition => definition;
 
+    public GameStream? Voice { get; } = Voices.StreamOf(definition);
+
     /// <summary>The message that describes the game.</summary>
     public object Describe() => new
     {
         Type = "game",
         definition.Name,
+        Voice,
         Actions = _schema.Actions.Select(action => new
         {
             action.Name,

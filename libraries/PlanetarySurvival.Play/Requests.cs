@@ -11,6 +11,7 @@ namespace PlanetarySurvival.Play;
 [JsonDerivedType(typeof(ActionRequest), "action")]
 [JsonDerivedType(typeof(GameRequest), "game")]
 [JsonDerivedType(typeof(Chat), "chat")]
+[JsonDerivedType(typeof(Voice), "voice")]
 [JsonDerivedType(typeof(ListBlocked), "blocked")]
 [JsonDerivedType(typeof(Block), "block")]
 [JsonDerivedType(typeof(Report), "report")]
@@ -43,6 +44,9 @@ internal sealed record GameRequest(
     string Name, string? Target = null, bool IsPlayer = false, Dictionary<string, string>? Fields = null, string? Label = null) : Request;
 
 internal sealed record Chat(string Text) : Request;
+
+/// <summary>A frame of the microphone, encoded with Opus.</summary>
+internal sealed record Voice(byte[] Frame) : Request;
 
 internal sealed record Report(string Player) : Request;
 

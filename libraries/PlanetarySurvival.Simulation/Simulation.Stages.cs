@@ -9,6 +9,7 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Speakers;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
@@ -70,6 +71,11 @@ public sealed partial class Simulation
         _sessions = new ClientSessions(context, regions, players, static (region, player) => region.Transfers.IsLeaving(player));
         _idleSeats = new IdleSeats(context, players, _sessions);
 
+        // Chat and Speakers
+        _chat = new ChatStage(context, players, _sessions);
+        Speakers = new SpeakerStage(context, _chat);
+        _sessions.Inputs.Spoke += Speakers.Take;
+
         // Visibility, Streaming and Snapshots
         _ghosts = new GhostExchange(context, regions, players);
         var vicinity = new Vicinity(players, _ghosts);
@@ -82,7 +88,7 @@ public sealed partial class Simulation
         Paging = new TerrainPaging(context, regions, terrain, players, _copies, _feeds, _ghosts, terrainOptions);
         var updates = new TerrainUpdates(context, regions, terrain, players, _copies, _feeds);
         _generation = new TerrainStage(context, regions, terrain, terrainOptions);
-        _snapshots = new SnapshotStage(context, regions, players, _scene, structures);
+        _snapshots = new SnapshotStage(context, regions, players, _scene, structures, Speakers);
         players.Left += _ghosts.Keep;
         players.ClientMoved += TerrainUpdates.OnMoved;
         _sessions.On(MessageKind.GroundHeld, TerrainUpdates.OnHeld);
@@ -106,8 +112,7 @@ public sealed partial class Simulation
         var idleRegions = new IdleRegions(context, regions, vicinity);
         var deadlines = new DeadlineWatch(context);
 
-        // Chat and Building
-        _chat = new ChatStage(context, players, _sessions);
+        // Building
         var grounded = new GroundedEntities(regions, terrain, _entities);
         var edits = new TerrainTools(context, regions, terrain, players, updates, _ghosts, structures, solids, grounded);
         var space = new OccupiedSpace(regions, players, _ghosts, _entities, structures, solids);
@@ -158,7 +163,7 @@ public sealed partial class Simulation
         IFrameReceiver[] receivers =
         [
             _sessions, Transfers, transferLinks, teleports, _ghosts, _entityLists, _entities, _copies, _feeds, _replication,
-            _owners, checkpointRequests, migrationSource, _migrationTarget, _chat, RemoteActions,
+            _owners, checkpointRequests, migrationSource, _migrationTarget, _chat, Speakers, RemoteActions,
         ];
         foreach (var receiver in receivers)
             receiver.Register(context.Frames);
@@ -175,7 +180,7 @@ public sealed partial class Simulation
 
             // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
             _replication.Flush, NoteSafeStates, Transfers.Source.SendDurableCloses, _ghosts.Step, _entityLists.Step, _entities.Step,
-            _feeds.Step, _sessions.Step, _chat.Step, SendSnapshots, updates.Step, _generation.Step, _migrationTarget.Step,
+            _feeds.Step, _sessions.Step, _chat.Step, Speakers.Step, SendSnapshots, updates.Step, _generation.Step, _migrationTarget.Step,
             migrationSource.Step, idleRegions.FindIdle, FollowMap, _owners.Step, _board.Step,
         ];
     }

@@ -10,6 +10,7 @@ using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.Speakers;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Streaming;
 using PlanetarySurvival.Simulation.Terrain;
@@ -88,6 +89,9 @@ public sealed partial class Simulation
     /// <summary>Whether a peer's frame should be followed by <see cref="React"/> at once. Any thread may ask.</summary>
     public bool IsUrgent(ReadOnlySpan<byte> frame) => Context.Frames.IsUrgent(frame);
 
+    /// <summary>Whether a peer's frame may be left out while others wait for the tick. Any thread may ask.</summary>
+    public bool IsDroppable(ReadOnlySpan<byte> frame) => Context.Frames.IsDroppable(frame);
+
     /// <summary>A client connected and its ticket was good.</summary>
     public void ClientConnected(int connection, in Ticket ticket, ConnectReason reason) => _sessions.Connected(connection, ticket, reason);
 
@@ -112,8 +116,12 @@ public sealed partial class Simulation
         _entityLists.PeerUp();
     }
 
-    /// <summary>Before a tick: the bytes that a link has not sent yet. Copies to replicas wait for a slow link.</summary>
-    public void PeerBacklog(string peer, int bytes) => _replication.NoteBacklog(peer, bytes);
+    /// <summary>Before a tick: the bytes that a link has not sent yet. On a slow link, copies wait and streams are dropped.</summary>
+    public void PeerBacklog(string peer, int bytes)
+    {
+        _replication.NoteBacklog(peer, bytes);
+        Speakers.Forwarding.NoteBacklog(peer, bytes);
+    }
 
     /// <summary>A link broke.</summary>
     public void PeerDown(string peer, Guid peerIncarnation)
@@ -249,6 +257,8 @@ public sealed partial class Simulation
 
     /// <summary>What clients were shown in the last tick, and the neighbours' entities; for checks from outside.</summary>
     internal (Scene Scene, EntityCopies Copies) Shown => (_scene.Scene, _entities);
+
+    internal SpeakerStage Speakers { get; }
 
     internal Backlog Backlog { get; }
 

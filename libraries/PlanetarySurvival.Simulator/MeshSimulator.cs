@@ -29,6 +29,9 @@ public sealed class MeshSimulator(GameDefinition game)
     /// <summary>Whether handlers are meant to loop or recurse without end, which then is no violation.</summary>
     internal bool HasEndlessHandlers { get; set; }
 
+    /// <summary>Whether the bots speak on the game's streams; see <see cref="Conversations"/>.</summary>
+    internal bool HasSpeakers { get; set; }
+
     internal GameDefinition? Previous { get; private set; }
 
     internal List<(double X, double Z, Func<Bot, PlayerInput> Play, Stock Items)> Bots { get; } = [];

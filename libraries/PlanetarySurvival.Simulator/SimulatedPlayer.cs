@@ -131,6 +131,8 @@ internal class SimulatedPlayer : IClientObserver
         if (Client.State is ClientState.Idle or ClientState.Failed && WantsToPlay && _mesh.Time.Now >= _connectAt)
             Client.Connect();
         Client.Receive();
+        if (Bot is not null)
+            _mesh.Conversations?.Step(this);
         if (IsDone || _logsOutFor is not null || !Client.Session.Acts || Client.Inputs.IsFull)
         {
             Client.Poll();
@@ -215,7 +217,8 @@ internal class SimulatedPlayer : IClientObserver
         {
             Game = Bot is null ? null : _mesh.Game!.Game,
             Extensions = (_mesh.Script?.Extensions ?? (Id.Value % 3 != 0 ? ExtensionList.Known : ProtocolExtensions.None)) |
-                (Bot is not null && _mesh.Content.HasScenery ? ProtocolExtensions.Scenery : ProtocolExtensions.None),
+                (Bot is not null && _mesh.Content.HasScenery ? ProtocolExtensions.Scenery : ProtocolExtensions.None) |
+                (Bot is not null && _mesh.Conversations is not null ? ExtensionList.Known : ProtocolExtensions.None),
             BackOffMax = _mesh.Script is null ? usual.BackOffMax : soon,
             WelcomeMax = _mesh.Script is null ? usual.WelcomeMax : soon,
             SeesOthers = Role != Role.Settler,

@@ -40,7 +40,7 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         mesh.Observer.Destinations.Remove(player.Id);
     }
 
-    public Directives Read(LoadDirectives load) => (mesh.Script?.Read(load) ?? FriendsOfBots(load)) with
+    public Directives Read(LoadDirectives load) => (mesh.Script?.Read(load) ?? ListsOfBots(load)) with
     {
         Teleports = [.. _open.Values.Where(order => load.Players.Contains(order.Player))],
         Mail = mesh.Mailbox.Read(load),
@@ -48,7 +48,7 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         DueCells = load.Deadlines is { } page ? mesh.Database.DueCells(page) : [],
     };
 
-    private Directives FriendsOfBots(LoadDirectives load) => new()
+    private Directives ListsOfBots(LoadDirectives load) => (mesh.Conversations?.Filters ?? new()) with
     {
         Friends = (mesh.Game?.Friends ?? []).Where(pair => load.Owners.Contains(pair.Owner))
             .ToLookup(pair => pair.Owner, pair => pair.Friend),

@@ -30,6 +30,9 @@ internal sealed partial class WholeMesh
 
     public Deliveries Deliveries => field ??= new(this);
 
+    /// <summary>Null unless the bots speak.</summary>
+    public Conversations? Conversations => field ??= Game is { HasSpeakers: true } ? new(this, Game) : null;
+
     /// <summary>The build that a server starts with now.</summary>
     public GameDefinition? NextBuild() => Game?.Previous is { } previous && !_isUpgraded && Time.Chance(0.6) ? previous : Game?.Game;
 

@@ -108,6 +108,8 @@ internal sealed partial class WholeMesh
             RunUntil(Recovery, Troubles, "the rolling update does not end");
         }
 
+        if (Conversations is not null)
+            RunUntil(Recovery, Conversations.Troubles, "voices are missing");
         RunUntil(Healing, Deliveries.Watch(), "there is no end of");
         _isOperatorPresent = false;
     }

@@ -50,6 +50,7 @@ return args switch
     ["update", var checkout] => await RollingUpdate.RunAsync(checkout),
     ["links"] => LinkFigures.Run(seeds: 4),
     ["links", var seeds] when IsNumber(seeds, out var number) => LinkFigures.Run(number),
+    ["voice"] => VoiceFigures.Run(seeds: 4),
     ["crowd", var checkout] => CrowdFigures.Run(checkout),
     ["crowd", var checkout, "real"] => await RealCrowdFigures.RunAsync(checkout, playersFirst: 200, grows: true),
     ["crowd", var checkout, var mode and ("real" or "cpu"), var players] when IsNumber(players, out var number) =>
@@ -118,6 +119,7 @@ static int Help()
                            a session or acknowledged data is lost (three minutes)
         links [seeds]      lag, bandwidth, hand motion and hits on narrow, distant and jittery links, in simulated time; fails if a
                            required figure is missed (4 seeds)
+        voice              latency, missed frames, input lag and the tick with speakers; fails if a required figure is missed (two minutes)
         crowd <folder>     in one process: what 100 to 1000 players in a 100 m square see and cost, beside the checkout in <folder>, whose
                            benchmarks are built in Release; fails if a required figure is missed (two minutes)
         crowd <folder> real [players]

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Client.Snapshots;
+using PlanetarySurvival.Client.Streams;
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
@@ -91,6 +92,9 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
 
     /// <summary>What they show.</summary>
     public SeenWorld World => _world ??= new SeenWorld();
+
+    /// <summary>Whose frames they end with.</summary>
+    public SpeakerChannels Speakers => field ??= new();
 
     /// <summary>Whether the server said that it waits for its permission to act.</summary>
     public bool ServerWaits { get; set; }

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Client.Connections;
+using PlanetarySurvival.Client.Streams;
 using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -29,17 +30,20 @@ internal sealed class InputSender
 
     private readonly InputRing _ring;
     private readonly PlaybackClock? _playback;
+    private readonly SpokenStreams? _spoken;
     private readonly Func<uint, ActionContext> _contextOf;
     private readonly PlayerInput[] _inputs = new PlayerInput[InputRun.InputsMax + 1];
-    private readonly byte[] _packet = new byte[InputRun.SizeMax];
+    private readonly byte[] _packet = new byte[ProtocolLimits.DatagramBytesMax];
     private readonly uint[] _madeAtRun = new uint[RepeatedRuns + 1];
     private ServerConnection? _server;
     private uint _turn;
 
     /// <param name="inputs">What is sent.</param>
     /// <param name="playback">The clock on which the views of actions count; null if there are none.</param>
-    public InputSender(InputRing inputs, PlaybackClock? playback = null)
+    /// <param name="spoken">The frames that leave with the inputs; null if there are none.</param>
+    public InputSender(InputRing inputs, PlaybackClock? playback = null, SpokenStreams? spoken = null)
     {
+        _spoken = spoken;
         _ring = inputs;
         _playback = playback;
         _contextOf = ContextOf;
@@ -51,7 +55,8 @@ internal sealed class InputSender
     /// <summary>At most one packet: more would burden a server just when it has fallen behind.</summary>
     /// <param name="server">The primary.</param>
     /// <param name="pose">That of the newest input.</param>
-    public void Send(ServerConnection server, in QuantisedPose pose)
+    /// <param name="now">For the frames of streams.</param>
+    public void Send(ServerConnection server, in QuantisedPose pose, TimeSpan now = default)
     {
         // Without anything new it is the last input again, since a packet also says which snapshots came.
         var oldest = Math.Min(_ring.FirstToSend, _ring.Made);
@@ -67,6 +72,8 @@ internal sealed class InputSender
         _server = server;
         var takesRuns = server.Extensions.HasFlag(ProtocolExtensions.InputRuns);
         var length = takesRuns ? WriteRun(server, oldest, pose) : WritePacket(server, oldest, pose);
+        if (takesRuns && _spoken is not null && server.Extensions.HasFlag(ProtocolExtensions.Streams))
+            length += _spoken.Write(_packet.AsSpan(length), server.Control!.BytesPerSecond, now);
         server.Send(_packet.AsSpan(0, length), Delivery.Unreliable);
     }
 

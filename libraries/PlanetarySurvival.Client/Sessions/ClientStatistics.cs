@@ -61,6 +61,9 @@ public sealed class ClientStatistics
     /// <summary>Inputs that were abandoned because no server can tell whether they were applied: the mesh lost more than one process.</summary>
     public long InputsLost { get; internal set; }
 
+    /// <summary>The player's own frames of streams that were refused, or found no room on the uplink in time.</summary>
+    public long StreamFramesDropped { get; internal set; }
+
     /// <summary>Datagrams sent, pings included.</summary>
     public long PacketsSent { get; internal set; }
 
@@ -96,6 +99,7 @@ public sealed class ClientStatistics
         InputsSafe += earlier.InputsSafe;
         InputsSafeBroken += earlier.InputsSafeBroken;
         InputsLost += earlier.InputsLost;
+        StreamFramesDropped += earlier.StreamFramesDropped;
         PacketsSent += earlier.PacketsSent;
         PacketsReceived += earlier.PacketsReceived;
         BytesSent += earlier.BytesSent;

@@ -71,8 +71,12 @@ internal sealed class SeenWorld
     public SeenFarTier Far { get; } = new();
 
     /// <summary>Reads a snapshot. False, with nothing changed, if it is malformed or differs from what did not come.</summary>
-    public bool TryRead(ReadOnlySpan<byte> message, out Snapshot own)
+    public bool TryRead(ReadOnlySpan<byte> message, out Snapshot own) => TryRead(message, out own, out _);
+
+    /// <summary>The same, with the frames of streams at its end.</summary>
+    public bool TryRead(ReadOnlySpan<byte> message, out Snapshot own, out ReadOnlySpan<byte> frames)
     {
+        frames = default;
         var reader = new SnapshotReader(message);
         if (!TryOwn(ref reader, out own))
             return false;
@@ -90,6 +94,7 @@ internal sealed class SeenWorld
         }
 
         Far.Read(ref reader);
+        frames = reader.Frames();
         if (!reader.Complete)
             return false;
 
@@ -99,7 +104,7 @@ internal sealed class SeenWorld
         return true;
     }
 
-    /// <summary>Reads only the player's own state, for load generators. <see cref="TryRead"/> cannot follow it on the same connection.</summary>
+    /// <summary>Reads only the player's own state, for load generators. <c>TryRead</c> cannot follow it on the same connection.</summary>
     public bool TryReadOwn(ReadOnlySpan<byte> message, out Snapshot own)
     {
         var reader = new SnapshotReader(message);

@@ -41,6 +41,9 @@ public enum ProtocolExtensions : uint
 
     /// <summary>Structures take no slots in snapshots. The server sends them in <see cref="MessageKind.StructureUpdates"/>.</summary>
     Structures = 256,
+
+    /// <summary>Input runs and snapshots may end with frames of the game's streams, such as voice.</summary>
+    Streams = 512,
 }
 
 /// <summary>
@@ -54,7 +57,7 @@ public enum ProtocolExtensions : uint
 ///      0     1  Kind        9, or 26 for the answer
 ///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks; bit 3: far tier;
 ///                           bit 4: teleports; bit 5: two hands; bit 6: server time; bit 7: scenery;
-///                           bit 8: structures
+///                           bit 8: structures; bit 9: streams
 /// </code></remarks>
 public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Extensions)
 {
@@ -65,7 +68,7 @@ public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Ex
     internal const ProtocolExtensions Known =
         ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks | ProtocolExtensions.FarTier |
         ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands | ProtocolExtensions.ServerTime | ProtocolExtensions.Scenery |
-        ProtocolExtensions.Structures;
+        ProtocolExtensions.Structures | ProtocolExtensions.Streams;
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)

@@ -24,6 +24,7 @@ public readonly record struct ActionContext(QuantisedPose Pose, ActionView View,
 ///      .     1  ActionCount    0 to 6
 ///      .     n  Actions        each: the index of its input (1), which rises; PlayerAction; QuantisedPose; ActionView; tail length (1); tail
 ///      .     m  Inputs         a bit stream, padded with zeros
+///      .     k  Frames         of streams, only with ProtocolExtensions.Streams; see SpokenFrame
 /// </code></remarks>
 public readonly ref struct InputRun
 {
@@ -33,7 +34,7 @@ public readonly ref struct InputRun
     /// <summary>The most actions in one message.</summary>
     public const int ActionsMax = 6;
 
-    /// <summary>The maximum message size in bytes.</summary>
+    /// <summary>The maximum message size in bytes. The frames of streams may add to it, up to the size of a datagram.</summary>
     public const int SizeMax = 1100;
 
     internal const int TailBytesMax = 58;
@@ -65,6 +66,9 @@ public readonly ref struct InputRun
 
     /// <summary>The inputs, one per tick, in order.</summary>
     public ReadOnlySpan<PlayerInput> Inputs { get; }
+
+    /// <summary>Any number of <see cref="SpokenFrame"/>s.</summary>
+    internal ReadOnlySpan<byte> Frames { get; private init; }
 
     /// <summary>Writes a message with as many of the inputs as fit, and returns its length.</summary>
     /// <param name="buffer">At least <see cref="SizeMax"/> bytes.</param>
@@ -126,7 +130,7 @@ public readonly ref struct InputRun
         QuantisedPose? pose = (countField & HasNewer) == 0 ? QuantisedPose.Read(ref reader) : null;
         var (count, actionCount) = ((countField & ~HasNewer) + 1, reader.Byte());
         if (kind != MessageKind.InputRun || first == 0 || first > uint.MaxValue - (uint)count ||
-            actionCount > ActionsMax || bytes.Length > SizeMax)
+            actionCount > ActionsMax || bytes.Length > ProtocolLimits.DatagramBytesMax)
             return false;
 
         inputs = inputs[..count];
@@ -145,8 +149,8 @@ public readonly ref struct InputRun
         var code = new InputCode();
         foreach (ref var input in inputs)
             input = code.Read(ref bits) with { Action = input.Action };
-        run = new InputRun(seen, first, pose, inputs, actions);
-        return !reader.Failed && bits.Complete;
+        run = new InputRun(seen, first, pose, inputs, actions) { Frames = bits.TakeRest() };
+        return !reader.Failed && bits.Complete && SpokenFrame.AreValid(run.Frames);
     }
 
     /// <summary>Reads the context of the action in one of <see cref="Inputs"/>. Returns false if that has none.</summary>

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Contracts.Snapshots;
 /// </summary>
 internal ref struct BitReader(ReadOnlySpan<byte> bytes)
 {
-    private readonly ReadOnlySpan<byte> _bytes = bytes;
+    private ReadOnlySpan<byte> _bytes = bytes;
     private int _bit;
 
     /// <summary>Whether a read has failed or <see cref="Fail"/> was called.</summary>
@@ -17,6 +17,14 @@ internal ref struct BitReader(ReadOnlySpan<byte> bytes)
     /// Whether all bits were consumed without a failure and the last byte is padded with zeros. This is a decoder's final check, and it consumes the padding.
     /// </summary>
     public bool Complete => !Failed && _bytes.Length * 8 - _bit is >= 0 and < 8 and var rest && Read(rest) == 0;
+
+    /// <summary>Ends the bit stream at its padding, and returns the bytes that follow.</summary>
+    public ReadOnlySpan<byte> TakeRest()
+    {
+        var rest = _bytes[Math.Min((_bit + 7) / 8, _bytes.Length)..];
+        _bytes = _bytes[..^rest.Length];
+        return rest;
+    }
 
     /// <summary>Marks the message as malformed.</summary>
     public void Fail() => Failed = true;

@@ -83,4 +83,13 @@ public ref struct SnapshotReader
         _nextFar = entry.Number + 1;
         return isRead;
     }
+
+    /// <summary>After the far tier, returns the bytes of the <see cref="HeardFrame"/>s.</summary>
+    internal ReadOnlySpan<byte> Frames()
+    {
+        var frames = _bits.TakeRest();
+        if (!HeardFrame.AreValid(frames))
+            _bits.Fail();
+        return frames;
+    }
 }

@@ -41,6 +41,15 @@ public static class ProtocolLimits
     /// <summary>The range of chat in metres.</summary>
     public const int EarshotMetres = 150;
 
+    /// <summary>A game's streams are numbered from 1 to this.</summary>
+    public const int StreamsMax = 4;
+
+    /// <summary>The most speakers of one stream that a client gets at a time.</summary>
+    public const int SpeakersMax = 16;
+
+    /// <summary>The maximum size of a stream's frame in bytes.</summary>
+    public const int StreamFrameBytesMax = 255;
+
     /// <summary>A client is sent the pieces and harvested plants of the chunks that come within this many metres of its player.</summary>
     public const int SceneryMetres = 180;
 

@@ -15,9 +15,10 @@ namespace PlanetarySurvival.Native.Manifests;
 /// <param name="Structures">Those of the components of structure types, by name.</param>
 /// <param name="EntityTypes">Those that have a place.</param>
 /// <param name="Content">The complete content file, then each extension.</param>
+/// <param name="Streams">Null if the game has none.</param>
 internal sealed record GameManifest(
     int Format, string Game, ManifestStruct[] Components, ManifestStruct[] Actions, int[] Players, Dictionary<string, int[]> Structures,
-    ManifestType[] EntityTypes, JsonElement[] Content) : IGame
+    ManifestType[] EntityTypes, JsonElement[] Content, ManifestStream[]? Streams = null) : IGame
 {
     private const int CurrentFormat = 1;
 
@@ -33,7 +34,9 @@ internal sealed record GameManifest(
             .. game.ClientTypes.Select(type => new ManifestType(
                 type.Number, type.Name, type.Motion, type.Shape.Kind, type.Shape.HalfX, type.Shape.HalfY, type.Shape.HalfZ, Sent(type))),
         ],
-        [.. game.Content.Sources.Select(source => JsonElement.Parse(source, Lenient))]);
+        [.. game.Content.Sources.Select(source => JsonElement.Parse(source, Lenient))],
+        game.Streams is [] ? null : Array.ConvertAll(game.Streams, stream => new ManifestStream(
+            stream.Number, stream.BytesPerSecond, stream.Metres, stream.Nearest, stream.Kind, stream.FramesPerSecond)));
 
     /// <exception cref="ArgumentException">The text is no manifest. The message says why.</exception>
     public static GameDefinition Read(string json)
@@ -78,6 +81,9 @@ internal sealed record GameManifest(
         foreach (var (component, type) in components.Select(same => same.Key).Except(placed).Zip(unused))
             Give(game.Named((ushort)type, $"#{type}"), [component]);
 
+        foreach (var stream in Streams ?? [])
+            game.Stream(stream.Number, stream.BytesPerSecond, stream.Metres, stream.Nearest, stream.Kind, stream.FramesPerSecond);
+
         // A client runs no handlers.
         foreach (var action in Actions)
             game.Add(new Handler(action.Name, static _ => { }) { Event = action.ToLayout(Layout.Roles.Action) });
@@ -117,6 +123,8 @@ internal sealed record ManifestField(string Name, string Type, Dictionary<string
 
 internal sealed record ManifestType(
     ushort Number, string Name, EntityMotion Motion, BodyShapeKind Shape, float HalfX, float HalfY, float HalfZ, int[] Components);
+
+internal sealed record ManifestStream(int Number, int BytesPerSecond, float Metres, int Nearest, StreamKind Kind, int FramesPerSecond);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UseStringEnumConverter = true, WriteIndented = true, NewLine = "\n",

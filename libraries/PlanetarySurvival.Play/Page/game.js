@@ -9,6 +9,7 @@ import { select, selected, showInventory, step } from './inventory.js';
 import { listen, readKeyboard } from './keyboard.js';
 import { keepName, name, receive, send } from './link.js';
 import { showMenu } from './menu.js';
+import { toggleMicrophone } from './microphone.js';
 import { showNetwork, takeProfile, takeProfiles } from './network.js';
 import { showChange, showOverlay } from './overlay.js';
 import { openPanel, showPanel, togglePanel } from './panels.js';
@@ -20,6 +21,7 @@ import { updateSky } from './sky.js';
 import { camera, renderer, rig, scene, shared, standAt } from './stage.js';
 import { lookInside, showStructure, takeResult } from './structure.js';
 import { addMesh, clearMeshes, removeMesh, shiftMeshes, takeColours } from './terrain.js';
+import { showVoices, takeVoice, takeVoiceStream } from './voices.js';
 
 const [JUMP, RUN, JETPACK] = [1, 2, 8];
 const Z = new THREE.Vector3(0, 0, 1);
@@ -41,6 +43,7 @@ receive({
   },
   game: message => {
     takeGame(message);
+    takeVoiceStream(message);
     showFigures({ others: [], bodies: [] }, content);
   },
   content: message => {
@@ -63,6 +66,10 @@ receive({
   chat: line => {
     if (line.name) takeSpeaker(line);
     addLine(line.text, line.name || 'operator');
+  },
+  voice: message => {
+    if (message.name) takeSpeaker(message);
+    takeVoice(message);
   },
   said: confirmLine,
   notice: ({ text }) => addLine(text),
@@ -100,6 +107,7 @@ const commands = {
   strike: unlessBound('strike', () => action('Strike')),
   mend: () => action('Mend'),
   chat: openChat,
+  microphone: toggleMicrophone,
   help: () => $('help').querySelector('dl').toggleAttribute('hidden'),
   crafting: () => togglePanel('crafting'),
   actions: () => togglePanel('actions'),
@@ -116,6 +124,10 @@ const commands = {
   },
 };
 listen(commands, () => renderer.xr.isPresenting || sendControls(readKeyboard(0)));
+$('microphone').onclick = () => {
+  $('microphone').blur();
+  toggleMicrophone();
+};
 offerHeadset($('vr'), commands, addLine);
 
 // One picture of the sky, with a figure too small to see, compiles most shaders while the login is under way.
@@ -171,6 +183,7 @@ function show({ world, isTerrainComplete }) {
   showInventory(world, content);
   showStructure(world, content);
   showPlayers(world, content, name);
+  showVoices();
   showMenu(renderer.xr.isPresenting);
   showOverlay(frame);
   showNetwork(frame.network);

@@ -22,7 +22,7 @@ export function listen(commands, changed) {
   const { dig, use, take, drop, select, step, chat, crafting, help, open, strike, mend, players, close, actions, components } = commands;
   const keys = {
     KeyX: dig, KeyC: use, KeyE: take, KeyQ: drop, KeyR: open, KeyG: strike, KeyM: mend, Enter: chat, KeyI: crafting, KeyP: players, KeyH: help, Escape: close,
-    KeyT: actions, KeyV: components, KeyB: () => step(1),
+    KeyT: actions, KeyV: components, KeyB: () => step(1), KeyN: commands.microphone,
   };
   const release = () => {
     held.clear();

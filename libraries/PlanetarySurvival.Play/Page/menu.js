@@ -31,7 +31,7 @@ export function showMenu(isVisible) {
   const first = Math.max(0, all.indexOf(focus?.parentElement) - PANEL_ROWS + 3);
   const rows = all.slice(first, first + PANEL_ROWS);
   const lines = [...$('lines').querySelectorAll('li')].filter(line => performance.now() - +line.dataset.shownAt < LINE_MILLISECONDS).slice(-LINES);
-  const texts = [...lines, $('countdown'), $('condition')].map(line => line.textContent).filter(Boolean);
+  const texts = [...lines, $('voices'), $('countdown'), $('condition')].map(line => line.textContent).filter(Boolean);
   const state = JSON.stringify([rows.map(row => row.innerHTML), buttons().indexOf(focus), texts]);
   if (state === drawn) return;
   drawn = state;

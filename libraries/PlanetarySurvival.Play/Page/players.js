@@ -1,6 +1,7 @@
-// The panel for trading, blocking, reporting, and the return to the spawn.
+// The panel for trading, the microphone, blocking, reporting, and the return to the spawn.
 import { addLine, unitsPerSize, write } from './hud.js';
 import { send } from './link.js';
+import { isMicrophoneOn, toggleMicrophone } from './microphone.js';
 import { button, fillPanel, heading, openPanel, row } from './panels.js';
 
 const OFFER_MILLISECONDS = 10_000;
@@ -55,7 +56,7 @@ export function showPlayers({ inventory, others, feet }, content, ownName) {
     offers = offers.filter(other => other !== offer);
     trade(offer.player, offer.asked, offer.given);
   };
-  fillPanel('players', [given, asked, carried, offers, near, far, blocked, wait], () => [
+  fillPanel('players', [given, asked, carried, offers, near, far, blocked, wait, isMicrophoneOn()], () => [
     heading('Trade, within 2.5 m'),
     ...offers.map(offer => row(offer.name, `offers ${offer.text}`, button('Accept', () => accept(offer)))),
     canGive ? choice('You give', given, carried) : row('You carry nothing to give', ''),
@@ -65,6 +66,8 @@ export function showPlayers({ inventory, others, feet }, content, ownName) {
       row(name, '', button('Give', () => trade(id, given), canGive), button('Offer', () => trade(id, given, asked), canGive),
         block(name), report(id))),
     ...far.map(name => row(name, '', block(name), report(speakers.find(other => other.name === name)?.id))),
+    heading('Voice'),
+    row(`Your microphone is ${isMicrophoneOn() ? 'on' : 'off'}`, '', button(isMicrophoneOn() ? 'Turn off' : 'Turn on', toggleMicrophone)),
     heading('Stuck?'),
     row(wait, '', button('Return to spawn', () => send('return'), !seconds)),
   ]);

@@ -10,6 +10,9 @@ internal sealed class ClientChat
     /// <summary>From when the client may be told again that a server is full.</summary>
     public uint FullNoticeTick { get; set; }
 
+    /// <summary>From when it may be told again that nobody hears its voice.</summary>
+    public uint MutedNoticeTick { get; set; }
+
     /// <summary>Whether the client has sent a <see cref="ChatResume"/>.</summary>
     public bool IsNumbered { get; set; }
 

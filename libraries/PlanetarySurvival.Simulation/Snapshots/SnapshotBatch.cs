@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Snapshots;
 /// The snapshots of one tick. Building one reads the finished scene and its player, and changes only that client's view, so workers can
 /// build them in any order. The tick then takes them in the order in which they were added.
 /// </summary>
-internal sealed class SnapshotBatch(TickContext context, Scene scene)
+internal sealed class SnapshotBatch(TickContext context, Scene scene, IStreamFrames frames)
 {
     /// <summary>Fewer snapshots take less time than waking the workers does.</summary>
     private const int SharedCountMin = 64;
@@ -94,7 +94,8 @@ internal sealed class SnapshotBatch(TickContext context, Scene scene)
         {
             TeleportCount = (client.Extensions & ProtocolExtensions.Teleports) > 0 ? player.TeleportCount : null,
         };
-        return view.Write(buffer, encoder, own, client.Seen, entry.Share);
+        var length = view.Write(buffer, encoder, own, client.Seen, entry.Share);
+        return length + frames.Write(player, view.Streams, buffer[length..]);
     }
 
     private static Viewer ViewerOf(Player player, Client client) => Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with

@@ -7,7 +7,8 @@ namespace PlanetarySurvival.Simulation.Snapshots;
 
 /// <summary>Sends each client its snapshot: its own player exactly, and as much of the surroundings as its link allows.</summary>
 internal sealed class SnapshotStage(
-    TickContext context, OwnedRegions regions, PlayerRoster players, SceneCollector collector, KnownStructures structures)
+    TickContext context, OwnedRegions regions, PlayerRoster players, SceneCollector collector, KnownStructures structures,
+    IStreamFrames frames)
 {
     /// <summary>A tick or two may fall just outside a second.</summary>
     private const int TicksPerSecondMin = ProtocolLimits.TickRate - 3;
@@ -22,7 +23,7 @@ internal sealed class SnapshotStage(
     private const int PlayersInOneTurnMax = 48;
 
     private readonly Scene _scene = collector.Scene;
-    private readonly SnapshotBatch _batch = new(context, collector.Scene);
+    private readonly SnapshotBatch _batch = new(context, collector.Scene, frames);
 
     public ISnapshotWorkers? Workers { get; set; }
 

@@ -30,6 +30,10 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     [Trait("Tier", "2")]
     public void Materials_add_up_among_builders_and_woodcutters_on_a_border() => Run(Settlers.Simulator());
 
+    [Fact]
+    [Trait("Tier", "2")]
+    public void Speakers_are_heard_in_order_and_never_in_spite_of_a_mute_or_block() => Run(Talkers.Simulator());
+
     public static TheoryData<string> Scenes => [.. CookbookScenes.Names];
 
     // Only two to four seeds in ten meet all goals of three scenes, so they need more of them.

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
@@ -27,15 +28,18 @@ internal sealed class CrowdRig
     private readonly string[] _names;
     private readonly Guid[] _incarnations;
     private readonly MeshView _map;
+    private readonly GameDefinition? _game;
 
     /// <param name="servers">With two, the first owns the regions with x above 0. With four, each owns one.</param>
     /// <param name="options">Of all servers.</param>
     /// <param name="stored">The entities that the regions have.</param>
-    public CrowdRig(int servers, SimulationOptions options, EntityRecord[]? stored = null)
+    /// <param name="game">With one, all clients know it and get its streams.</param>
+    public CrowdRig(int servers, SimulationOptions options, EntityRecord[]? stored = null, GameDefinition? game = null)
     {
+        _game = game;
         _names = [.. Enumerable.Range(0, servers).Select(index => $"game-server-{index}")];
         _incarnations = [.. Enumerable.Range(1, servers).Select(number => new Guid(number, 0, 0, new byte[8]))];
-        Servers = [.. _names.Select((name, i) => new Simulation(name, _incarnations[i], GameRig.Planet, options, new TerrainOptions()))];
+        Servers = [.. _names.Select((name, i) => new Simulation(name, _incarnations[i], GameRig.Planet, options, new TerrainOptions(), game))];
         Hosts = [.. Enumerable.Range(0, servers).Select(index => new Host(this, index, stored ?? []))];
         BusyTicks = new long[servers];
         var regions = new (int X, int Z)[] { (1, 1), (-1, 1), (1, -1), (-1, -1) }.Select((corner, i) => new RegionView(
@@ -45,6 +49,8 @@ internal sealed class CrowdRig
         _map = new MeshView(1, views, regions);
         foreach (var host in Hosts)
         {
+            if (game is not null)
+                host.Simulation.ActivateGame();
             host.Simulation.JournalBegun();
             foreach (var peer in Hosts.Where(peer => peer != host))
                 host.Link(peer);
@@ -74,13 +80,16 @@ internal sealed class CrowdRig
         var walker = new Walker(Walkers.Count + 1);
         var place = _places[walker.Id] = GameRig.Beside(x, z);
         Walkers.Add(walker);
-        Span<byte> offer = [(byte)MessageKind.ExtensionsOffered, hasFarTier ? (byte)ProtocolExtensions.FarTier : default, 0, 0, 0];
+        var extensions = (hasFarTier ? ProtocolExtensions.FarTier : default) | (_game is null ? default : ProtocolExtensions.Streams);
+        Span<byte> message = stackalloc byte[GameHello.SizeMax];
         for (var i = 0; i < Servers.Length; i++)
         {
             var isStandby = _map.RegionAt(place)!.Owner != _names[i];
             var ticket = new Ticket(walker.Id, 1, DateTimeOffset.MaxValue, default, default, isStandby, _names[i], "walker");
             Servers[i].ClientConnected(Walkers.Count, ticket, isStandby ? ConnectReason.Standby : ConnectReason.Join);
-            Servers[i].ClientMessage(Walkers.Count, offer);
+            Servers[i].ClientMessage(Walkers.Count, message[..new ExtensionList(IsAnswer: false, extensions).Write(message)]);
+            if (_game is not null)
+                Servers[i].ClientMessage(Walkers.Count, message[..new GameHello(_game.Name).Write(message)]);
         }
 
         return walker;

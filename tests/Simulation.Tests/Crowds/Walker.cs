@@ -21,7 +21,7 @@ internal sealed class Walker(int number)
     private readonly TrackedMotion _motion = new((ulong)number);
     private readonly Dictionary<int, SeenWorld> _worlds = [];
     private readonly List<PlayerInput> _unapplied = [];
-    private readonly byte[] _packet = new byte[InputPacket.SizeMax];
+    private readonly byte[] _packet = new byte[ProtocolLimits.DatagramBytesMax];
     private int _packetLength;
     private uint _applied;
     private SnapshotsSeen _seen;
@@ -35,6 +35,9 @@ internal sealed class Walker(int number)
 
     /// <summary>Makes the action of an input, given the tick.</summary>
     public Func<uint, PlayerAction>? Acts { get; set; }
+
+    /// <summary>Whether it sends 40 bytes on stream 1, 50 times a second.</summary>
+    public bool Speaks { get; set; }
 
     /// <summary>Null if it reads only its own state.</summary>
     public Watcher? Watcher { get; set; }
@@ -63,7 +66,8 @@ internal sealed class Walker(int number)
         Watcher?.Frame(tick, Place);
         _unapplied.Add(Steer() with { Action = Acts?.Invoke(tick) ?? default });
         var inputs = CollectionsMarshal.AsSpan(_unapplied)[..Math.Min(_unapplied.Count, ProtocolLimits.InputsPerPacketMax)];
-        var length = new InputPacket(_seen, _motion.Next(Own.Body.Velocity.Length()), _applied + 1, inputs).Write(_packet);
+        var pose = _motion.Next(Own.Body.Velocity.Length());
+        var length = Speaks ? WriteVoice(tick, inputs, pose) : new InputPacket(_seen, pose, _applied + 1, inputs).Write(_packet);
         _packetLength = _random.NextDouble() < CrowdRig.LossShare ? 0 : length;
     }
 
@@ -85,6 +89,17 @@ internal sealed class Walker(int number)
         _unapplied.RemoveRange(0, (int)(own.AppliedInput - _applied));
         _applied = own.AppliedInput;
         Watcher?.Hear(world, own.Tick, tick);
+    }
+
+    private int WriteVoice(uint tick, ReadOnlySpan<PlayerInput> inputs, in QuantisedPose pose)
+    {
+        var length = InputRun.Write(_packet, _seen, _applied + 1, inputs, pose, _ => default);
+        var writer = new WireWriter(_packet.AsSpan(length));
+        if (FrameAt(tick) != FrameAt(tick - 1))
+            new SpokenFrame(1, FrameAt(tick), new byte[40]).Write(ref writer);
+        return length + writer.Length;
+
+        ushort FrameAt(uint at) => (ushort)((at + number) * 50 / ProtocolLimits.TickRate);
     }
 
     private void Follow(int server)

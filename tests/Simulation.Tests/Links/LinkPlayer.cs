@@ -60,6 +60,8 @@ internal sealed class LinkPlayer : HttpMessageHandler, IDatagramSocket
     /// <summary>What the game does in each frame.</summary>
     public Action Play { get; set; }
 
+    public Action? AfterFrame { get; set; }
+
     /// <summary>For each frame, the age in seconds of the newest input that a snapshot has confirmed.</summary>
     public List<double> Lags { get; } = [];
 
@@ -118,6 +120,7 @@ internal sealed class LinkPlayer : HttpMessageHandler, IDatagramSocket
 
         _frameAt += TimeSpan.FromSeconds(1 / FramesPerSecond);
         Play();
+        AfterFrame?.Invoke();
 
         // The request runs in real time, during which the rig's clock must stand still.
         Client.PendingTicket?.Wait();

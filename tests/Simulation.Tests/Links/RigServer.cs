@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Ticking;
+using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
@@ -24,6 +25,9 @@ internal abstract class RigServer(Simulation simulation, EntityRecord[] stored, 
     /// <summary>The players' rows in all checkpoints so far.</summary>
     public long RowsSaved { get; private set; }
 
+    /// <summary>What the database says, such as mutes and blocks; null if it does not answer.</summary>
+    public Directives? Directives { get; set; } = new();
+
     public override void Generate(GenerateChunk request) => Answer(() =>
     {
         var made = Chunks.GetOrAdd(request.Blank.Id, id => ChunkVoxels.Generate(GameRig.Planet, id));
@@ -41,6 +45,8 @@ internal abstract class RigServer(Simulation simulation, EntityRecord[] stored, 
     protected override PlayerLoad Read(LoadPlayer request) => new(
         request.Connection, request.Player, request.Session, LoadOutcome.Claimed, 1, RegionId.At(places[request.Player], 0),
         places[request.Player], default);
+
+    protected override Directives? Read(LoadDirectives request) => Directives;
 
     protected override RegionLoad Read(LoadRegion request) => GameRig.Load(request, stored);
 }

@@ -32,6 +32,8 @@ internal sealed class FrameRouter
 
     public bool MayBeRelayed(ReadOnlySpan<byte> bytes) => RouteOf(bytes) is { MayBeRelayed: true };
 
+    public bool IsDroppable(ReadOnlySpan<byte> bytes) => RouteOf(bytes) is { IsDroppable: true };
+
     public void Receive(string from, ReadOnlySpan<byte> bytes)
     {
         if (RouteOf(bytes)?.Receive(from, bytes) != true)
@@ -46,7 +48,7 @@ internal sealed class FrameRouter
         if (_routes[TFrame.Kind] is { } taken)
             throw new InvalidOperationException($"{typeof(TFrame).Name} and {taken.Type.Name} both have the kind {TFrame.Kind}.");
 
-        _routes[TFrame.Kind] = new Route(typeof(TFrame), TFrame.IsUrgent, TFrame.MayBeRelayed, (from, bytes) =>
+        _routes[TFrame.Kind] = new Route(typeof(TFrame), TFrame.IsUrgent, TFrame.MayBeRelayed, TFrame.IsDroppable, (from, bytes) =>
         {
             if (PeerFrames.Read<TFrame>(bytes, out var body) is not { } frame || !(hasBody || body.IsEmpty))
                 return false;
@@ -55,5 +57,5 @@ internal sealed class FrameRouter
         });
     }
 
-    private sealed record Route(Type Type, bool IsUrgent, bool MayBeRelayed, Receiver Receive);
+    private sealed record Route(Type Type, bool IsUrgent, bool MayBeRelayed, bool IsDroppable, Receiver Receive);
 }

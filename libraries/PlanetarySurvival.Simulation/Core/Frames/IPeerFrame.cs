@@ -16,6 +16,9 @@ internal interface IPeerFrame<TSelf> : IWritable
     /// <summary>Whether the coordinator may carry it while the link is down. It must then be safe to repeat and to reorder.</summary>
     static virtual bool MayBeRelayed => false;
 
+    /// <summary>Whether a receiver that is behind leaves it out, so that it never fills a link's queue.</summary>
+    static virtual bool IsDroppable => false;
+
     /// <summary>Room for its fields of variable size. Those of fixed size need no mention.</summary>
     static virtual int VariableBytes(in TSelf frame) => 0;
 

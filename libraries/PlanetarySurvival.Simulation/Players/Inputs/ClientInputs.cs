@@ -13,6 +13,9 @@ internal sealed class ClientInputs(TickContext context, PlayerRoster players, Ac
 
     private readonly PlayerInput[] _inputs = new PlayerInput[InputRun.InputsMax];
 
+    /// <summary>Raised with the frames of streams that follow a run's inputs.</summary>
+    public event Action<Player, ReadOnlySpan<byte>>? Spoke;
+
     public void Register(FrameRouter frames)
     {
         frames.On<ForwardedInputs>((_, in to, packet) => OnForwarded(to, context.Tick, packet));
@@ -65,6 +68,9 @@ internal sealed class ClientInputs(TickContext context, PlayerRoster players, Ac
         if (!InputRun.TryRead(message, _inputs, out var run))
             return null;
 
+        if (!run.Frames.IsEmpty)
+            Spoke?.Invoke(player, run.Frames);
+
         var last = run.FirstSequence + (uint)run.Inputs.Length - 1;
         var isComplete = run.Pose is not null && run.FirstSequence <= queue.FirstMissing;
         var hasNews = queue.Add(run.FirstSequence, run.Inputs, tick);
@@ -87,7 +93,7 @@ internal sealed class ClientInputs(TickContext context, PlayerRoster players, Ac
     private void Forward(Client client, ReadOnlySpan<byte> message)
     {
         if (client.Forwarding is not { } to || context.Tick - to.SinceTick > ForwardTicks || to.Session != client.Session || to.Server == context.Server ||
-            message.Length > InputRun.SizeMax || !context.IsLinked(to.Server))
+            message.Length > ProtocolLimits.DatagramBytesMax || !context.IsLinked(to.Server))
             return;
 
         client.Forwarded = (context.Tick, client.Forwarded.Tick == context.Tick ? client.Forwarded.Packets + 1 : 1);

@@ -54,7 +54,7 @@ internal sealed class ClientSessions(
 
     public IsolatedLogins IsolatedLogins { get; } = new(context, players);
 
-    private ClientInputs Inputs => field ??= new(context, players, attach: Arrived);
+    public ClientInputs Inputs => field ??= new(context, players, attach: Arrived);
 
     public void Register(FrameRouter frames)
     {

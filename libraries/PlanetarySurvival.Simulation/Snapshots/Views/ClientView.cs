@@ -93,6 +93,8 @@ internal sealed class ClientView
     /// <summary>Whether a snapshot in every <see cref="Urgency.CalmTicks"/> ticks is enough, as of the last look.</summary>
     public bool IsCalm { get; private set; }
 
+    public StreamBudget Streams => _budget.Streams;
+
     /// <summary>Whether this tick has a snapshot. A client that returns does not wait for its turn.</summary>
     public bool IsDue(uint tick, int turn, in SnapshotShare share)
     {
@@ -112,7 +114,7 @@ internal sealed class ClientView
         LeaveGone(scene);
         Span<int> inRange = stackalloc int[ViewQuotas.Groups];
         var around = encoder.Ranking.Sort(scene, viewer, _slotOf, _horizonSquare, inRange);
-        _budget.Divide(share, inRange, viewer, _quotas);
+        _budget.Divide(share, inRange, viewer, _quotas, scene.Tick);
         PlayersInRange = inRange[(int)EntityGroup.Players];
         PlanFarTier(scene, viewer, around);
         AssignSlots(scene, viewer, around, share.Interval);
@@ -137,7 +139,8 @@ internal sealed class ClientView
 
         // When a player returns from another server, the link is busy with that change, and what was saved up before must not add to it.
         _bits = ticks < 64 ? _bits : 0;
-        var earned = share.Bits * (share.Interval == 1 && ticks == Urgency.CalmTicks ? Urgency.CalmTicks : 1);
+        var shares = share.Interval == 1 && ticks == Urgency.CalmTicks ? Urgency.CalmTicks : 1;
+        var earned = share.Bits * shares - Streams.Collect(_budget.SpareOf(share), shares * share.Interval);
         _bits = Math.Clamp(_bits + earned, -DatagramBits, share.IsLinkLimited ? BurstSnapshots * share.Bits : DatagramBits);
 
         // The baseline is the newest snapshot that the client has of the same authority.

@@ -3,7 +3,8 @@ using PlanetarySurvival.Simulation.Visibility;
 namespace PlanetarySurvival.Simulation.Snapshots;
 
 /// <summary>
-/// Divides a client's bandwidth: first the entities in focus, then the far tier, then the other slots. All rates are in bits a tick.
+/// Divides a client's bandwidth: first the entities in focus, then streams, then the far tier, then the other slots. All rates are in bits
+/// a tick.
 /// </summary>
 internal struct ViewBudget()
 {
@@ -41,6 +42,11 @@ internal struct ViewBudget()
 
     public int FarPlayers { get; private set; }
 
+    public StreamBudget Streams { get; } = new();
+
+    /// <summary>What the focus leaves of a share.</summary>
+    public readonly float SpareOf(in SnapshotShare share) => Math.Max(AllOf(share) - _focusBits / Math.Max(FocusTicks, share.Interval), 0);
+
     /// <summary>Notes what header and own state took of a snapshot.</summary>
     public void NoteOwn(int bits) => _ownBits += (bits - _ownBits) / 32;
 
@@ -48,19 +54,24 @@ internal struct ViewBudget()
     /// <param name="inRange">The number of entities in each group.</param>
     /// <param name="viewer">The client.</param>
     /// <param name="quotas">Is told what the slots may carry.</param>
-    public void Divide(in SnapshotShare share, ReadOnlySpan<int> inRange, in Viewer viewer, ViewQuotas quotas)
+    /// <param name="tick">The present tick.</param>
+    public void Divide(in SnapshotShare share, ReadOnlySpan<int> inRange, in Viewer viewer, ViewQuotas quotas, uint tick)
     {
-        var all = Math.Max(PlannedShare * share.Bits - _ownBits, SnapshotBitsMin) / share.Interval;
+        var all = AllOf(share);
         FocusTicks = Math.Clamp(FocusTicks, FocusTicksAt(_focusBits / all), FocusTicksAt(1.2f * _focusBits / all));
-        var spare = Math.Max(all - _focusBits / Math.Max(FocusTicks, share.Interval), 0);
+        var spare = SpareOf(share);
         _droppedLooks = spare < 0.9f * _steady ? (_droppedLooks + 1) % DropLooks : 0;
         _steady = _droppedLooks == 0 ? spare : _steady;
+        Streams.Follow(_steady, tick);
+        var steady = _steady - Streams.TakenOf(_steady);
+        all -= Streams.TakenOf(spare);
+        spare -= Streams.TakenOf(spare);
 
         // In a crowd, the slots leave the far tier its whole share, used or not. More exact players would cost more than they show.
         var reservedFor = viewer is { HasFarTier: true, IsInCrowd: true } ? Scene.EntitiesMax : FarPlayers;
-        quotas.Divide(inRange, _steady - FarFeed.BitsFor(reservedFor, _steady));
+        quotas.Divide(inRange, steady - FarFeed.BitsFor(reservedFor, steady));
         var withoutSlot = inRange[(int)EntityGroup.Players] - quotas[EntityGroup.Players];
-        FarPlayers = viewer.HasFarTier ? Math.Min(withoutSlot, FarFeed.PlayersMax(_steady)) : 0;
+        FarPlayers = viewer.HasFarTier ? Math.Min(withoutSlot, FarFeed.PlayersMax(steady)) : 0;
         FarBits = FarFeed.BitsFor(FarPlayers, spare);
         SlotBits = all - FarFeed.BitsFor(Math.Max(reservedFor, FarPlayers), spare);
     }
@@ -72,6 +83,8 @@ internal struct ViewBudget()
         _focusBits += (focusBits - _focusBits) / FocusLooks;
         Stretch = Math.Clamp(Stretch * (0.5f + 0.5f * wanted / SlotBits), 1, 20);
     }
+
+    private readonly float AllOf(in SnapshotShare share) => Math.Max(PlannedShare * share.Bits - _ownBits, SnapshotBitsMin) / share.Interval;
 
     /// <summary>Entities in focus may take 35 % of the bandwidth for 90 Hz, and 60 % for a lower rate.</summary>
     /// <param name="share">What they would take of it at 90 Hz.</param>
