@@ -211,6 +211,18 @@ internal static class Exports
         Call(client, (number, from, direction, site),
             static (c, a) => c.GetSite(a.number, a.from.Value("from"), a.direction.Value("direction"), out a.site.Value("site")));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_send_stream_frame")]
+    public static Status SendStreamFrame(ulong client, int stream, Pointer<byte> bytes, uint size) =>
+        Call(client, (stream, bytes, size), static (c, a) => c.SendStreamFrame(a.stream, a.bytes.Elements(a.size, "bytes")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_next_stream_frame")]
+    public static Status NextStreamFrame(ulong client, Pointer<StreamFrame> frame) =>
+        Call(client, frame, static (c, frame) => c.NextStreamFrame(out frame.Value("frame")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_dropped_stream_frames")]
+    public static Status GetDroppedStreamFrames(ulong client, Pointer<long> count) =>
+        Call(client, count, static (c, count) => c.GetDroppedStreamFrames(out count.Value("count")));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_next_event")]
     public static Status NextEvent(ulong client, Pointer<ClientEvent> next) =>
         Call(client, next, static (c, next) => c.NextEvent(out next.Value("event")));

@@ -464,6 +464,27 @@ typedef struct ps_site {
    begins one; for other pieces, and until the player is in the world, it returns PS_NONE and zeros. */
 ps_status ps_get_site(ps_client client, int32_t number, const ps_vec3 *from, const ps_vec3 *direction, ps_site *site);
 
+/* ---- Streams, such as voice ----
+   The manifest has their numbers and rates. The library never looks into a frame: the host brings the codec. */
+
+/* Sends a frame to the players nearby, with the next ps_update. Send frames at the stream's rate, or pause. Returns PS_NONE if the frame
+   is dropped: it is too large, it exceeds the stream's rates, or the player is not in the game. */
+ps_status ps_send_stream_frame(ps_client client, int32_t stream, const void *bytes, uint32_t size);
+
+typedef struct ps_stream_frame {
+    uint64_t speaker; /* the id of one of the avatars, for its place */
+    int32_t stream;
+    uint32_t size;    /* 0 for a gap: the frame has not come in time, and a decoder should conceal it. A pause begins with gaps too. */
+    uint8_t bytes[256];
+} ps_stream_frame;
+
+/* Takes the next frame of another player whose time has come, or returns PS_NONE. Call it after ps_update until it does, and play what
+   it gives at once. Each speaker's frames come in order and at the stream's rate, because a jitter buffer has delayed them. */
+ps_status ps_next_stream_frame(ps_client client, ps_stream_frame *frame);
+
+/* The own frames that were refused so far, or found no room on the uplink in time. */
+ps_status ps_get_dropped_stream_frames(ps_client client, int64_t *count);
+
 /* ---- Events ---- */
 
 /* With the fields of ps_event that each sets. The others are zero, and texts empty. */

@@ -41,5 +41,6 @@ public sealed class CookbookGame : IGame
         Charges.Define(game);
         Parties.Define(game);
         Clubs.Define(game);
+        BodyTracking.Define(game);
     }
 }

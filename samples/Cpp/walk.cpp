@@ -1,4 +1,4 @@
-// Plays the survival game until Ctrl+C: walk GATEWAY MANIFEST NAME. An engine does the same in its frame loop.
+// Plays the survival game until Ctrl+C: walk GATEWAY MANIFEST NAME [MICROPHONE [HEARD]]. An engine does the same in its frame loop.
 #include <chrono>
 #include <cmath>
 #include <csignal>
@@ -14,17 +14,14 @@
 #include <planetary.h>
 
 #include "Survival.h"
+#include "check.h"
+#include "voice.h"
 
 namespace {
 
 const char *const password = "a long password";
+const int32_t voice_stream = 1, voice_bytes_per_second = 2000;
 volatile std::sig_atomic_t is_interrupted = 0;
-
-// False for PS_NONE.
-bool check(ps_status status) {
-    if (status < 0) throw std::runtime_error(ps_last_error());
-    return status == PS_OK;
-}
 
 std::string text(ps_client client, int32_t kind, uint64_t id = 0) {
     char buffer[1024];
@@ -34,7 +31,7 @@ std::string text(ps_client client, int32_t kind, uint64_t id = 0) {
 
 class Game {
 public:
-    Game(const ps_options &options, const char *name) : name_(name) {
+    Game(const ps_options &options, const char *name, Voice &voice) : name_(name), voice_(voice) {
         check(ps_open(&options, &client_));
         check(ps_create_account(client_, name, password, &creation_));
     }
@@ -49,8 +46,10 @@ public:
         if (is_interrupted) check(ps_leave(client_));
 
         const ps_controls controls = around_the_pole();
+        if (player_.state == PS_STATE_PLAYING) voice_.speak(client_, display_seconds);
         check(ps_update_for_display(client_, &controls, display_seconds));
         for (ps_event event; check(ps_next_event(client_, &event));) handle(event);
+        voice_.listen(client_);
 
         check(ps_get_player(client_, &player_));
         if (player_.state == PS_STATE_PLAYING && (player_.flags & PS_FLAG_GAME_ACTIVE)) play();
@@ -120,7 +119,7 @@ private:
         std::cout << "On " << (server_ = server) << ": " << counted.transfers << " transfers, " << counted.sessions_lost
                   << " sessions lost, " << counted.inputs_safe << " inputs safe, " << counted.inputs_lost + counted.inputs_safe_broken
                   << " inputs lost, " << counted.corrections << " corrections, " << meshes_ << " meshes, " << instances
-                  << " pieces and plants, health " << 100 - health.damage << std::endl;
+                  << " pieces and plants, " << voice_.frames_heard() << " frames of voice, health " << 100 - health.damage << std::endl;
     }
 
     void begin() {
@@ -155,6 +154,7 @@ private:
     }
 
     const char *name_;
+    Voice &voice_;
     ps_client client_ = 0;
     ps_player player_ = {};
     uint32_t creation_ = 0, dig_ = 0;
@@ -165,12 +165,13 @@ private:
     std::map<uint32_t, std::vector<ps_batch_instance>> batches_;
 };
 
-void run(const char *gateway, const char *manifest_path, const char *name) {
+void run(const char *gateway, const char *manifest_path, const char *name, Voice voice) {
     std::ostringstream file;
     if (!(file << std::ifstream(manifest_path).rdbuf())) throw std::runtime_error(std::string(manifest_path) + " cannot be read.");
 
     const std::string manifest = file.str();
-    Game game({PS_ABI_VERSION, PS_AXES_UNREAL, PS_OPTION_COUNTERCLOCKWISE | PS_OPTION_SCENERY, 25, 100, gateway, manifest.c_str()}, name);
+    const uint32_t flags = PS_OPTION_COUNTERCLOCKWISE | PS_OPTION_SCENERY;
+    Game game({PS_ABI_VERSION, PS_AXES_UNREAL, flags, 25, 100, gateway, manifest.c_str()}, name, voice);
     for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { is_interrupted = 1; });
 
     // Like a display, this loop shows frames at even times, and skips those that it misses. With OpenXR, pass predictedDisplayTime.
@@ -190,10 +191,11 @@ int main(int count, char **arguments) try {
         uint32_t length;
         check(ps_get_hashes(hashes, sizeof hashes, &length));
         std::cout << hashes;
-    } else if (count == 4) {
-        run(arguments[1], arguments[2], arguments[3]);
+    } else if (count >= 4 && count <= 6) {
+        const char *microphone = count > 4 ? arguments[4] : "", *heard = count > 5 ? arguments[5] : "";
+        run(arguments[1], arguments[2], arguments[3], Voice(voice_stream, voice_bytes_per_second, microphone, heard));
     } else {
-        throw std::runtime_error("Usage: walk GATEWAY MANIFEST NAME, or walk --hashes");
+        throw std::runtime_error("Usage: walk GATEWAY MANIFEST NAME [MICROPHONE [HEARD]], or walk --hashes");
     }
     return 0;
 } catch (const std::exception &problem) {

@@ -101,6 +101,7 @@ public sealed partial class HeaderTests
     public Task The_programs_in_Cpp_compile_without_warnings(string file)
     {
         SystemPart.Require(SystemPart.Find("c++") is not null, "c++");
+        SystemPart.Require(!file.StartsWith("samples", StringComparison.Ordinal) || File.Exists("/usr/include/opus/opus.h"), "libopus-dev");
         return ChildProcess.RunAsync(SourceRoot.Find(), [
             "c++", "-std=c++17", "-Wall", "-Wextra", "-Wshadow", "-pedantic", "-Werror", "-fsyntax-only", file,
             "-Ilibraries/PlanetarySurvival.Native", "-Itests/Ops.Tests/Golden"]);

@@ -26,7 +26,11 @@ internal sealed class SimulatedServer : MemoryServer, IDisposable
         _listener = new TestListener(name, Incarnation, port)
         {
             Connected = reason => Simulation.ClientConnected(Connection, ticket, reason),
-            Received = message => Simulation.ClientMessage(Connection, message),
+            Received = message =>
+            {
+                Received?.Invoke(message);
+                Simulation.ClientMessage(Connection, message);
+            },
         };
         Simulation.ActivateGame();
         Simulation.Plant(game.Content.AllPlants);
@@ -41,6 +45,9 @@ internal sealed class SimulatedServer : MemoryServer, IDisposable
         for (var i = 0; i < 30; i++)
             Tick(DateTimeOffset.UtcNow);
     }
+
+    /// <summary>Sees each message of the client.</summary>
+    public Action<ReadOnlySpan<byte>>? Received { get; set; }
 
     public void Tick(DateTimeOffset date)
     {

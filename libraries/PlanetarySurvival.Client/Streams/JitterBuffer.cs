@@ -12,7 +12,7 @@ internal sealed class JitterBuffer(GameStream stream)
     private const int LatenessKept = 50;
 
     /// <summary>The delay is the lateness that this share of the arrivals stays within, plus <see cref="MarginSeconds"/>.</summary>
-    private const double PunctualShare = 0.9;
+    private const double PunctualShare = 0.8;
 
     private const double MarginSeconds = 0.025;
     private const double GapSecondsMax = 0.1;
@@ -122,7 +122,7 @@ internal sealed class JitterBuffer(GameStream stream)
             : (isLate && target > _delay) || now - _fittedAt > Periods(ShrinkSeconds) ? Math.Ceiling(target - _delay)
             : 0;
         _delay += change;
-        if (_delay - target < 1.5)
+        if (_delay - target < 1.1)
             _fittedAt = now;
         if (IsSilent || change > 0)
             _next = Math.Max(_played + 1, (long)Math.Floor(now - _delay));

@@ -23,6 +23,7 @@ internal sealed class Listener
 
     // The channels that have a speaker, in the order in which they get room in a snapshot.
     private readonly byte[] _order = new byte[HeardFrame.Channels];
+    private QueueWatch _link = new();
     private int _count;
     private uint _chosenTick;
     private uint _writtenTick;
@@ -65,7 +66,7 @@ internal sealed class Listener
     {
         var writer = new WireWriter(buffer);
         var (place, seenTick) = (player.Place, player.Client!.Seen.Tick);
-        foreach (var index in _order.AsSpan(0, _count))
+        foreach (var index in _order.AsSpan(0, _link.HasQueue(seenTick, tick) ? 0 : _count))
         {
             ref var channel = ref _channels[index];
             var speaker = channel.Speaker!;

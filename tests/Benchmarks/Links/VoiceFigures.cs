@@ -20,6 +20,7 @@ internal static class VoiceFigures
         var silent = Each(seed => VoiceTrials.NarrowLag(seed, doOthersSpeak: false, doesItSpeak: false, seconds: 120));
         var listens = Each(seed => VoiceTrials.NarrowLag(seed, doOthersSpeak: true, doesItSpeak: false, seconds: 120));
         var speaks = Each(seed => VoiceTrials.NarrowLag(seed, doOthersSpeak: true, doesItSpeak: true, seconds: 120));
+        var crowd = Crowds();
         return Figure.Print(
         [
             new("from a frame's end to its playing on wifi, median, ms", 1000 * wifi.Max(run => run.Seconds), Max: 180),
@@ -29,7 +30,8 @@ internal static class VoiceFigures
             new("input lag on narrow among four speakers, over that without", OverSilent(listens), Max: 1.1),
             new("  voices played", listens.Min(run => run.Voices)),
             new("  the lag if it speaks too", OverSilent(speaks)),
-            new($"the tick with {Players} players and {Speakers} speakers, over none", TickRatio(), Max: 1.15),
+            new($"the tick with {Players} players and {Speakers} speakers, over none", crowd.TickRatio, Max: 1.15),
+            new("  voices that each player is sent", crowd.Voices, Min: 2),
         ]);
 
         T[] Each<T>(Func<int, T> trial) => [.. Enumerable.Range(1, seeds).AsParallel().AsOrdered().Select(trial)];
@@ -40,10 +42,16 @@ internal static class VoiceFigures
             .Max(roundTrip => Each(seed => VoiceTrials.MissedInCrossings(seed, doesSpeakerCross, roundTrip, crossings: 10)).Max());
     }
 
-    private static double TickRatio()
+    private static (double TickRatio, double Voices) Crowds()
     {
         var (silent, speaking) = (Crowd(speakers: 0), Crowd(Speakers));
-        return Enumerable.Range(0, Rounds).Select(_ => Busy(speaking) / Busy(silent)).Order().ElementAt(Rounds / 2);
+        var ratio = Enumerable.Range(0, Rounds).Select(_ => Busy(speaking) / Busy(silent)).Order().ElementAt(Rounds / 2);
+
+        // Nothing else in a snapshot has the bytes of a frame.
+        var frames = 0;
+        speaking.Walkers.ForEach(walker => walker.Sent = message => frames += message.AsSpan().Count(Walker.Frame));
+        speaking.Run(ProtocolLimits.TickRate);
+        return (ratio, frames * VoiceTrials.FrameSeconds / Players);
     }
 
     private static CrowdRig Crowd(int speakers)

@@ -22,22 +22,24 @@ public sealed class Chromium : IAsyncLifetime
     /// <summary>The browser, started when it is first asked for. Skips the test if the machine has none.</summary>
     public async Task<IBrowser> GetAsync()
     {
-        SystemPart.Require(Program is not null, "chromium");
         await _starting.WaitAsync();
 
         try
         {
-            _playwright ??= await Playwright.CreateAsync();
-            return _browser ??= await _playwright.Chromium.LaunchAsync(new()
-            {
-                ExecutablePath = Program,
-                Args = ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage"],
-            });
+            return _browser ??= await LaunchAsync();
         }
         finally
         {
             _starting.Release();
         }
+    }
+
+    /// <summary>Starts another browser, whose microphone repeats a WAV file. The caller ends it.</summary>
+    public async Task<IBrowser> WithMicrophoneAsync(string recording)
+    {
+        await GetAsync();
+        return await LaunchAsync(
+            "--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream", $"--use-file-for-fake-audio-capture={recording}");
     }
 
     /// <inheritdoc/>
@@ -48,5 +50,16 @@ public sealed class Chromium : IAsyncLifetime
 
         _playwright?.Dispose();
         _starting.Dispose();
+    }
+
+    private async Task<IBrowser> LaunchAsync(params string[] more)
+    {
+        SystemPart.Require(Program is not null, "chromium");
+        _playwright ??= await Playwright.CreateAsync();
+        return await _playwright.Chromium.LaunchAsync(new()
+        {
+            ExecutablePath = Program,
+            Args = ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", .. more],
+        });
     }
 }

@@ -28,6 +28,8 @@ internal sealed class Walker(int number)
     private (double X, double Z, double Speed) _goal;
     private ushort _yaw;
 
+    public static ReadOnlySpan<byte> Frame => "Forty bytes, as of Opus with 16 kbit/s. "u8;
+
     public PlayerId Id { get; } = new((ulong)number);
 
     /// <summary>Null if it stands, and only moves head and hands.</summary>
@@ -36,7 +38,7 @@ internal sealed class Walker(int number)
     /// <summary>Makes the action of an input, given the tick.</summary>
     public Func<uint, PlayerAction>? Acts { get; set; }
 
-    /// <summary>Whether it sends 40 bytes on stream 1, 50 times a second.</summary>
+    /// <summary>Whether it sends <see cref="Frame"/> on stream 1, 50 times a second.</summary>
     public bool Speaks { get; set; }
 
     /// <summary>Null if it reads only its own state.</summary>
@@ -96,7 +98,7 @@ internal sealed class Walker(int number)
         var length = InputRun.Write(_packet, _seen, _applied + 1, inputs, pose, _ => default);
         var writer = new WireWriter(_packet.AsSpan(length));
         if (FrameAt(tick) != FrameAt(tick - 1))
-            new SpokenFrame(1, FrameAt(tick), new byte[40]).Write(ref writer);
+            new SpokenFrame(1, FrameAt(tick), Frame).Write(ref writer);
         return length + writer.Length;
 
         ushort FrameAt(uint at) => (ushort)((at + number) * 50 / ProtocolLimits.TickRate);

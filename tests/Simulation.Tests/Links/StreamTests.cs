@@ -1,7 +1,9 @@
+using System.Numerics;
 using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Samples.Cookbook;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Speakers;
 using PlanetarySurvival.Simulation.Tests.Rules;
@@ -201,6 +203,23 @@ public sealed class StreamTests : IDisposable
 
         Assert.Empty(released.Listen(2));
         Assert.Equal(0, released.Player.Client.Statistics.Malformed);
+    }
+
+    [Fact]
+    public void The_cookbook_sends_a_whole_body_across_a_border()
+    {
+        using var rig = new LinkRig(GameDefinition.Of<CookbookGame>(), servers: 2);
+        var (dancer, watcher) = (rig.Join(GameRig.Beside(2, Z), RoundTrip(40)), rig.Join(GameRig.Beside(-2, Z), RoundTrip(40)));
+        var sent = Enumerable.Range(0, BodyTracking.Joints)
+            .Select(i => (Position: new Vector3(-0.3f, 0.2f * i, 0.1f), Rotation: Quaternion.CreateFromYawPitchRoll(i, 0.5f, 0))).ToArray();
+        var shown = new (Vector3 Position, Quaternion Rotation)[BodyTracking.Joints];
+        rig.Run(1);
+
+        Assert.True(dancer.Client.SendStreamFrame(BodyTracking.Stream, BodyTracking.Encode(sent)));
+        rig.RunUntil(() => watcher.Client.TryTakeStreamFrame(out var frame) && BodyTracking.TryDecode(frame.Bytes.Span, shown), seconds: 1);
+
+        Assert.All(sent.Zip(shown), pair => Assert.InRange(
+            Vector3.Distance(pair.First.Position, pair.Second.Position) + (pair.First.Rotation - pair.Second.Rotation).Length(), 0, 0.001));
     }
 
     [Fact]

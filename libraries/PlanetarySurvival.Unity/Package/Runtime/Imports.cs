@@ -121,6 +121,15 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_say(ulong client, byte[]? text);
 
         [DllImport(Library)]
+        public static extern Status ps_send_stream_frame(ulong client, int stream, byte* bytes, uint size);
+
+        [DllImport(Library)]
+        public static extern Status ps_next_stream_frame(ulong client, out StreamFrame frame);
+
+        [DllImport(Library)]
+        public static extern Status ps_get_dropped_stream_frames(ulong client, out long count);
+
+        [DllImport(Library)]
         public static extern Status ps_report(ulong client, ulong player, byte[]? reason);
 
         [DllImport(Library)]

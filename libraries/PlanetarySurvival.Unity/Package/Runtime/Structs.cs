@@ -253,6 +253,15 @@ namespace PlanetarySurvival.Engine
         public HttpCall Http;
     }
 
+    /// <summary>A frame of another player's stream that is due to be played. Its size is 0 for a gap, which a decoder should conceal.</summary>
+    internal unsafe struct StreamFrame
+    {
+        public ulong Speaker;
+        public int Stream;
+        public uint Size;
+        public fixed byte Bytes[256];
+    }
+
     /// <summary>The arguments of a new client.</summary>
     internal struct Options
     {
