@@ -1,4 +1,5 @@
 // An audio worklet that posts its input in blocks of 20 ms.
+const { AudioWorkletProcessor, registerProcessor } = /** @type {any} */ (globalThis);
 const BLOCK_SAMPLES = 960;
 
 registerProcessor('capture', class extends AudioWorkletProcessor {

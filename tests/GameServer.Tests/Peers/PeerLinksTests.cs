@@ -9,6 +9,7 @@ using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Core;
+using PlanetarySurvival.Simulation.Speakers;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -45,6 +46,32 @@ public class PeerLinksTests
         Assert.Equal(Enumerable.Range(0, 500).Select(i => $"b{i}"), fromB.Frames);
         await Wait.UntilAsync(() => a.Get<PeerLinks>().Links[0].RoundTrip is not null, "a measured round trip");
         await Wait.UntilAsync(() => a.Get<PeerLinks>().Links[0].OutboundBytes == 0, "an empty queue");
+    }
+
+    [Fact]
+    public async Task Voice_is_dropped_before_it_fills_the_queue_of_a_server_whose_tick_stands_still()
+    {
+        await using var a = await TestServer.StartAsync("game-server-0", ticks: false);
+        await using var b = await TestServer.StartAsync("game-server-1", ticks: false);
+        var (_, fromA) = await LinkAsync(a, b);
+        var links = a.Get<PeerLinks>();
+        var link = links.Links[0];
+        for (var i = 0; i < 2 * PeerLimits.InboundFramesMax; i++)
+        {
+            links.Send("game-server-1", [StreamBatch.Kind]);
+            links.Flush();
+            if (i % 1024 == 0)
+                await Wait.UntilAsync(() => link.OutboundBytes == 0, "an empty queue");
+        }
+
+        await Wait.UntilAsync(() => b.Get<PeerLinks>().Links is [{ IsInboundBehind: true }], "the receiver is behind");
+        var waiting = b.Get<PeerLinks>().Links[0].InboundFrames;
+        links.Send("game-server-1", "last"u8);
+        links.Flush();
+        await fromA.UntilAsync(() => fromA.Frames.Contains("last"), "the frame after the voice");
+
+        Assert.InRange(waiting, 1, PeerLimits.InboundFramesMax / 8);
+        Assert.False(link.IsBroken);
     }
 
     [Fact]

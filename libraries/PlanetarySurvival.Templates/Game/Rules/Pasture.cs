@@ -8,6 +8,7 @@ public sealed class Pasture : IGame
     public void Define(GameBuilder game)
     {
         game.Content("items.json");
+        game.Stream(1, bytesPerSecond: 2000, metres: 30, nearest: 4); // Voice
         Sheep.Define(game);
     }
 }
