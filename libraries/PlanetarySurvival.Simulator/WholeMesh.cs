@@ -224,7 +224,7 @@ internal sealed partial class WholeMesh
         {
             LingerSeconds = _lingerSeconds,
             PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50),
-            SnapshotBytesPerSecondMax = 8_000,
+            SnapshotBytesPerSecondMax = Game is { HasSpeakers: true } ? new SimulationOptions().SnapshotBytesPerSecondMax : 8_000,
 
             // In every fifth seed, arrivals and logouts wait for their checkpoints as long as in a crowd.
             PromptCheckpointPlayersMax = _seed % 5 == 2 && _without == Rule.None ? -ProtocolLimits.TickRate : int.MaxValue / 2,

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Client.Snapshots;
-using PlanetarySurvival.Client.Streams;
 using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Client.Streams;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
