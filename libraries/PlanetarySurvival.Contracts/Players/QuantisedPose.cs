@@ -45,6 +45,9 @@ public readonly record struct QuantisedPose(QuantisedPart Head, QuantisedPart Le
         Head.Towards(other.Head, share), Left.Towards(other.Left, share), Right.Towards(other.Right, share),
         share < 0.5f ? Fingers : other.Fingers);
 
+    /// <summary>The same pose with head and hands moved by some metres.</summary>
+    internal QuantisedPose MovedBy(Vector3 metres) => new(Head.MovedBy(metres), Left.MovedBy(metres), Right.MovedBy(metres), Fingers);
+
     /// <summary>Writes <see cref="Size"/> bytes.</summary>
     public void Write(ref WireWriter writer)
     {
@@ -108,6 +111,12 @@ public readonly record struct QuantisedPart(short X, short Y, short Z, uint Rota
         return Of(new TrackedPose(Vector3.Lerp(from.Position, to.Position, share), new Rotation(turn.X, turn.Y, turn.Z, turn.W)));
 
         static Quaternion QuaternionOf(in Rotation rotation) => new(rotation.X, rotation.Y, rotation.Z, rotation.W);
+    }
+
+    internal QuantisedPart MovedBy(Vector3 metres)
+    {
+        var moved = new Vector3(X, Y, Z) / UnitsPerMetre + metres;
+        return new(Units(moved.X), Units(moved.Y), Units(moved.Z), Rotation);
     }
 
     private static short Units(float metres) =>

@@ -97,7 +97,10 @@ public enum ActionRefusal : byte
     /// <summary>The player carries none of the item, or less than the recipe or structure requires.</summary>
     NotCarried = 5,
 
-    /// <summary>The body or player does not exist, another player took the body first, or the trade partner no longer has the offered goods.</summary>
+    /// <summary>
+    /// The body or player does not exist, the player was teleported after it was seen, another player took the body first, or the trade
+    /// partner no longer has the offered goods.
+    /// </summary>
     Gone = 6,
 
     /// <summary>The position, body or other player is in another region. The player is transferred there shortly: try again.</summary>

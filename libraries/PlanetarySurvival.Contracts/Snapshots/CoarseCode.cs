@@ -41,12 +41,17 @@ internal static class CoarseCode
     /// <param name="near">A place within 200 m of the avatar.</param>
     public static EntityFrame Unpack(ulong code, GridPlace near)
     {
-        var place = new GridPlace(UnpackPlace(ref code, near.X), UnpackPlace(ref code, near.Y), UnpackPlace(ref code, near.Z));
+        var place = PlaceOf(code, near);
+        code >>= 3 * PlaceBits;
         var turn = (uint)Take(ref code, YawBits) * YawStep;
         var head = QuantisedPose.Standing.Head with { Y = Eyes.Unpack(ref code), Z = 0 };
         var left = UnpackHand(ref code, head, side: -1);
         return new EntityFrame(place, turn, IsGhost: false, new QuantisedPose(head, left, UnpackHand(ref code, head, side: 1), Fingers: 0));
     }
+
+    /// <summary>Only the place of <see cref="Unpack"/>.</summary>
+    public static GridPlace PlaceOf(ulong code, GridPlace near) =>
+        new(UnpackPlace(ref code, near.X), UnpackPlace(ref code, near.Y), UnpackPlace(ref code, near.Z));
 
     private static ulong PackPlace(int steps) => (ulong)(long)Math.Round((double)steps / PlaceStep) % (1 << PlaceBits);
 
