@@ -2,6 +2,8 @@ using System.Numerics;
 using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Reach;
 
 namespace PlanetarySurvival.Client;
 
@@ -76,7 +78,8 @@ public sealed partial class GameClient
     /// <summary>
     /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before
     /// <see cref="Update(in PlayerInput)"/> or <see cref="Step"/>. It never moves the body, and others see the head at most 0.6 m beside
-    /// the feet. For room-scale VR, call <c>TrackInPlayArea</c> instead.
+    /// the feet. A head that is tracked into something solid stops before it in <see cref="Me"/>, and takes the hands along. For
+    /// room-scale VR, call <c>TrackInPlayArea</c> instead.
     /// </summary>
     public void Track(in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
     {
@@ -87,7 +90,7 @@ public sealed partial class GameClient
     /// <summary>
     /// Like <see cref="Track"/>, for room-scale VR: the body walks after the head, through the movement axes of the next inputs. The game
     /// puts its play area at <see cref="PlayArea"/> after each <see cref="Update(in PlayerInput)"/>. Steps in the room do not move the play
-    /// area, unless an obstacle stops the body.
+    /// area, unless an obstacle stops the body or the head.
     /// </summary>
     /// <param name="rotation">
     /// The play area's rotation in the scene, with y pointing away from the planet. A change turns it around the body.
@@ -152,7 +155,20 @@ public sealed partial class GameClient
 
         _framePart = Math.Clamp(stepPart, 0, 1);
         var body = new Placement(_ownView.Place(Feet, _framePart, passed), Upright.Facing(Position, _yaw));
-        Me = AvatarView.Of(Player, body, Pose);
-        PlayArea = _room.PlayArea(body.Position, _framePart);
+        var pushBack = PushBack(Pose, WorldPosition.From(Origin, body.Position));
+        var area = _room.PlayArea(body.Position, _framePart);
+        Me = AvatarView.Of(Player, body, Pose.MovedBy(pushBack));
+        PlayArea = area with { Position = area.Position + Vector3.Transform(pushBack, body.Rotation) };
+        HeadBlockedMetres = pushBack.Length();
+    }
+
+    // Servers are sent the pose that the player sees from.
+    private QuantisedPose Confined(in QuantisedPose pose) => _predicted.IsKnown ? pose.MovedBy(PushBack(pose, Position)) : pose;
+
+    /// <summary>The way in body space from the tracked head to where it stops before something solid.</summary>
+    private Vector3 PushBack(in QuantisedPose pose, WorldPosition feet)
+    {
+        var head = pose.Head.ToPose().Position;
+        return new FreePose(new BodyFrame(default, _yaw, feet), _surroundings.Obstacles!).Head(head) - head;
     }
 }

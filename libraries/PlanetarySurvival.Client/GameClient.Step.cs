@@ -11,6 +11,7 @@ using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Reach;
 
 namespace PlanetarySurvival.Client;
 
@@ -122,6 +123,7 @@ public sealed partial class GameClient
             Planet.RadiusMetres != (int)welcome.PlanetRadiusMetres)
         {
             Field = _openGround(own ?? new Planet(welcome.PlanetSeed, (int)welcome.PlanetRadiusMetres));
+            _surroundings.Obstacles = new Obstacles(Field, _surroundings.Structures);
             _ground.Clear();
             OpenScenery(planted: 0);
         }
@@ -246,6 +248,8 @@ public sealed partial class GameClient
         _inputs.Acknowledge(snapshot.AppliedInput, snapshot.SafeInput);
         _acknowledged.Note(snapshot);
         _actions.Settle(_inputs.Safe, _clock.Now);
+        if (HasChanged(snapshot.TeleportCount) && snapshot.TeleportCount > 0)
+            _predicted.ExpectTeleport();
         var correction = _predicted.Correct(snapshot, Field!);
         Statistics.Count(correction.Length(), CorrectionMetresMin);
         ShowCorrection(correction, snapshot.TeleportCount);
@@ -257,13 +261,14 @@ public sealed partial class GameClient
         Observer?.OnSnapshotApplied(snapshot);
     }
 
+    private bool HasChanged(byte? teleports) => teleports is not null && _teleportCount is not null && teleports != _teleportCount;
+
     private void ShowCorrection(Vector3 correction, byte? teleportCount)
     {
         var isFar = correction.Length() > Glide.MetresMax;
-        var hasChanged = teleportCount is not null && _teleportCount is not null && teleportCount != _teleportCount;
 
         // The count returns to 0 when a server loads the player anew, and when a failover undoes the first teleport.
-        var isTeleport = isFar || (hasChanged && (teleportCount > 0 || correction.Length() > TeleportMetresMin));
+        var isTeleport = isFar || (HasChanged(teleportCount) && (teleportCount > 0 || correction.Length() > TeleportMetresMin));
 
         // Snapshots have no count until the extension is agreed. A teleport among them that its length has revealed is not reported twice.
         _teleportCount = isFar ? teleportCount : teleportCount ?? _teleportCount;
@@ -290,12 +295,12 @@ public sealed partial class GameClient
             RefuseActionsWithoutGame();
             if (_actions.TryLeave(_inputs.Made, _session.Primary!, out var wish, IsGameActive))
             {
-                _inputs.Attach(wish.From(Position), new ActionContext(Pose, wish.View, wish.Tail));
+                _inputs.Attach(wish.From(Position), new ActionContext(Confined(Pose), wish.View, wish.Tail));
                 _predicted.PredictAction();
             }
             else if (input.Action.Kind != PlayerActionKind.None)
             {
-                _inputs.Attach(input.Action, new ActionContext(Pose, ViewOf(input.Action), default));
+                _inputs.Attach(input.Action, new ActionContext(Confined(Pose), ViewOf(input.Action), default));
             }
 
             return true;
@@ -331,7 +336,7 @@ public sealed partial class GameClient
         TellStructures();
         _report.Send(_clock.Now);
         if (_session.Primary is { Connected: true } primary && State != ClientState.Leaving)
-            _sender.Send(primary, pose);
+            _sender.Send(primary, Confined(pose));
 
         _session.Send();
         _meter.Measure(_clock.Now, _session.Connections, _session.Primary);

@@ -193,6 +193,12 @@ public sealed partial class GameClient : IDisposable
     /// </summary>
     public Placement PlayArea { get; private set; } = Placement.None;
 
+    /// <summary>
+    /// How far <see cref="Me"/> and <see cref="PlayArea"/> are pushed back to keep the tracked head out of something solid; 0 while it is
+    /// free. A game may darken the view by it, and must if it places its camera by neither. Updated by <see cref="Frame"/>.
+    /// </summary>
+    public float HeadBlockedMetres { get; private set; }
+
     /// <summary>The nearby players, interpolated and therefore slightly in the past. Updated by <see cref="Frame"/> and valid until its next call.</summary>
     public ReadOnlySpan<AvatarView> Others => _surroundings.Avatars;
 
@@ -202,8 +208,8 @@ public sealed partial class GameClient : IDisposable
     /// and valid until its next call.
     /// </summary>
     /// <remarks>
-    /// Their positions are extrapolated, and may be a metre or two off after a turn. Heads and hands move only roughly, fingers are
-    /// straight, and their components are not known.
+    /// Their positions are extrapolated, and may be a metre or two off after a turn. They stop before whatever is solid, and a shot is
+    /// judged where they are shown. Heads and hands move only roughly, fingers are straight, and their components are not known.
     /// </remarks>
     public ReadOnlySpan<AvatarView> Crowd => _surroundings.FarAvatars;
 

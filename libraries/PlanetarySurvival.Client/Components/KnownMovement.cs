@@ -1,4 +1,3 @@
-using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Movement;
@@ -28,16 +27,16 @@ internal sealed class KnownMovement
     public PlayerInput Mark(in PlayerInput input) => Mobility.WithGeneration(input, _generation);
 
     /// <summary>
-    /// Returns the push of the input that was just marked; zero if none. Each push is returned once, although every update repeats it until
+    /// Returns the push of the input that was just marked, if any. Each push is returned once, although every update repeats it until
     /// it is applied, and so may a server that takes the player over.
     /// </summary>
-    public Vector3 TakePush()
+    public PlayerPush TakePush()
     {
         if (_offered.Generation == 0 || _offered == _taken)
-            return Vector3.Zero;
+            return default;
 
         _taken = _offered;
-        return _taken.Push.Velocity;
+        return _taken.Push;
     }
 
     public MovementFactors Of(in PlayerInput input) => _factors[Mobility.GenerationOf(input)];

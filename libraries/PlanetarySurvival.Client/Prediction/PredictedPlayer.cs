@@ -23,8 +23,11 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
 
     private readonly State[] _after = new State[Capacity];
 
-    // By input. Made with the first push, which most games never have.
-    private Vector3[]? _pushes;
+    // By input, each with the server's last input before it. Made with the first push, which most games never have.
+    private (Vector3 Velocity, long After)[]? _pushes;
+
+    // The last input that is known to have been applied before the last teleport. The teleport has cancelled all earlier pushes.
+    private uint _beforeTeleport;
     private State _now;
     private uint _first;
     private uint _last;
@@ -54,8 +57,9 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
     {
         var before = _now.Body.Position;
         var push = game.Movement.TakePush();
-        if (push != Vector3.Zero || _pushes is not null)
-            (_pushes ??= new Vector3[Capacity])[inputs.Made % Capacity] = push;
+        if (!push.IsNone)
+            _pushes ??= new (Vector3, long)[Capacity];
+        _pushes?[inputs.Made % Capacity] = (push.Velocity, (long)inputs.Made - (byte)(inputs.Made - push.AtInput));
         Apply(inputs.Made, field);
         Keep(inputs.Made);
         return _now.Body.Position - before;
@@ -106,7 +110,14 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
     }
 
     /// <summary>Inputs are numbered anew, so a snapshot that agrees with a state kept under the old numbers confirms nothing.</summary>
-    public void ForgetHistory() => _first = uint.MaxValue;
+    public void ForgetHistory()
+    {
+        _first = uint.MaxValue;
+        _beforeTeleport = 0;
+    }
+
+    /// <summary>The next snapshot is the first after a teleport. Pushes from before it end, also those that have yet to arrive.</summary>
+    public void ExpectTeleport() => _beforeTeleport = _confirmed;
 
     /// <summary>The inventory after each input that no server has confirmed.</summary>
     public IEnumerable<Inventory> UnconfirmedInventories()
@@ -130,8 +141,8 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
     private void Apply(uint sequence, VoxelField field)
     {
         ref readonly var input = ref inputs[sequence];
-        if (_pushes is not null)
-            BodyMovement.Push(ref _now.Body, _pushes[sequence % Capacity], Region.Origin);
+        if (_pushes?[sequence % Capacity] is var (push, after) && after >= _beforeTeleport)
+            BodyMovement.Push(ref _now.Body, push, Region.Origin);
         PlayerStep.Apply(
             ref _now.Body, ref _now.Inventory, ref _now.Progress, input, field, Region.Origin, structures, game.Content, game.Bag,
             game.Movement.Of(input));

@@ -26,12 +26,9 @@ internal struct Glide
     /// <summary>What is to be shown for what is right.</summary>
     /// <param name="right">The placement.</param>
     /// <param name="passed">Ticks since the last call.</param>
-    public Placement Apply(in Placement right, double passed) => _turn is null ? right : Fade(right, Left(passed));
+    public Placement Apply(in Placement right, double passed) => _turn is null ? right : Fade(right, (float)Math.Exp(-passed / FadeTicks));
 
-    /// <summary>The share of a difference that is left after so many ticks.</summary>
-    public static float Left(double ticks) => (float)Math.Exp(-ticks / FadeTicks);
-
-    /// <summary>The same as <see cref="Apply"/>, with the result of <see cref="Left"/>.</summary>
+    /// <summary>The same as <see cref="Apply"/>, with the share of the difference that is left.</summary>
     public Placement Fade(in Placement right, float left)
     {
         if (_turn is not { } turn)

@@ -3,6 +3,8 @@ using System.Runtime.InteropServices;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Reach;
+using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Client.Views;
 
@@ -45,11 +47,14 @@ internal sealed class OtherPlayers
                 return;
 
             other.Trail = _spareTrails.TryPop(out var spare) ? spare : new Trail(Parts);
-            other.HasChangedTier = true;
+            other.ExactFrom = isNew ? double.NegativeInfinity : time;
         }
 
         if (avatar.IsAfterTeleport)
+        {
             other.Trail.Clear();
+            other.ExactFrom = double.NegativeInfinity;
+        }
 
         Span<Placement> parts =
         [
@@ -60,7 +65,7 @@ internal sealed class OtherPlayers
         other.Trail.Add(time, avatar.Place, parts, avatar.Pose.Fingers);
     }
 
-    public void HearFar(in AvatarState avatar, double time)
+    public void HearFar(in AvatarState avatar, double time, Obstacles? obstacles)
     {
         _farHeardAt = time;
         var other = Find(avatar.Id, out var isNew);
@@ -79,10 +84,11 @@ internal sealed class OtherPlayers
             DropTrail(other);
         }
 
-        var before = other.Far.Show(_moment, _origin);
-        other.Far.Add(avatar, time);
+        // The course fades the change of place itself.
+        var before = other.Far.Standing;
+        other.Far.Add(avatar, time, _moment, obstacles);
         if (!other.HasChangedTier)
-            other.Blend.Begin(before, other.Far.Show(_moment, _origin));
+            other.Blend.Begin(before, other.Far.Standing);
     }
 
     /// <summary>A player has left one of the tiers. It stays if it is in the other.</summary>
@@ -114,24 +120,26 @@ internal sealed class OtherPlayers
         _kept.Clear();
     }
 
-    public void Place(double moment, double passed, WorldPosition origin)
+    public void Place(double moment, double passed, WorldPosition origin, Obstacles? obstacles)
     {
         _exact.Clear();
         _far.Clear();
         var left = AvatarBlend.ShareLeft(passed);
         foreach (var (player, other) in _others)
         {
-            var view = other.Trail is { } trail ? Show(player, trail, moment, passed, origin) : other.Far.Show(moment, origin);
-            if (other.HasChangedTier)
+            var trail = moment >= other.ExactFrom ? other.Trail : null;
+            var view = trail is null ? other.Far.Show(moment, origin, obstacles) : Show(player, trail, moment, passed, origin);
+            if (other.HasChangedTier || other.IsShownExactly != (trail is not null))
             {
                 other.Blend = default;
-                if (other.Shown is { } shown)
-                    other.Blend.Begin(shown.MovedBy(_origin.RelativeTo(origin)), view);
+                if (other.Shown?.MovedBy(_origin.RelativeTo(origin)) is { } shown && CanWalk(shown, view, origin, obstacles))
+                    other.Blend.Begin(shown, view);
             }
 
             other.HasChangedTier = false;
+            other.IsShownExactly = trail is not null;
             other.Shown = view = other.Blend.Apply(view, left);
-            (other.Trail is null ? _far : _exact).Add(view);
+            (trail is null ? _far : _exact).Add(view);
         }
 
         _origin = origin;
@@ -145,6 +153,10 @@ internal sealed class OtherPlayers
         var body = parts[0];
         return new AvatarView(player, body, body.Of(parts[1]), body.Of(parts[2]), body.Of(parts[3]), fingers);
     }
+
+    private static bool CanWalk(in AvatarView from, in AvatarView to, WorldPosition origin, Obstacles? obstacles) => FarCourse.Leads(
+        DoubleVector.From(origin) + DoubleVector.From(from.Body.Position), DoubleVector.From(origin) + DoubleVector.From(to.Body.Position),
+        obstacles);
 
     private Other Find(PlayerId player, out bool isNew)
     {
@@ -174,6 +186,11 @@ internal sealed class OtherPlayers
 
         /// <summary>Null in the far tier.</summary>
         public Trail? Trail;
+
+        /// <summary>The time of its first exact state. It stays on its far course until then, as the server expects.</summary>
+        public double ExactFrom;
+
+        public bool IsShownExactly;
 
         public AvatarBlend Blend;
 

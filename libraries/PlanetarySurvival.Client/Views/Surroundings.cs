@@ -7,6 +7,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Reach;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Client.Views;
@@ -36,6 +37,9 @@ internal sealed class Surroundings(KnownComponents components)
     /// <summary>Those of the bodies that the player runs into.</summary>
     public SolidStructures Structures { get; } = new();
 
+    /// <summary>The terrain and <see cref="Structures"/>; null until the planet is known.</summary>
+    public Obstacles? Obstacles { get; set; }
+
     /// <summary>The structures that came outside the snapshots. Call <see cref="FollowListed"/> after changing them.</summary>
     public ListedStructures Listed { get; } = new(components);
 
@@ -51,7 +55,7 @@ internal sealed class Surroundings(KnownComponents components)
         foreach (ref readonly var avatar in world.AvatarsMoved)
             Hear(avatar, time);
         foreach (ref readonly var avatar in world.Far.Moved)
-            _players.HearFar(avatar, time);
+            _players.HearFar(avatar, time, Obstacles);
         foreach (var player in world.AvatarsGone)
             Forget(player);
         foreach (var player in world.Far.Gone)
@@ -144,7 +148,7 @@ internal sealed class Surroundings(KnownComponents components)
     /// <summary>Places everyone and everything.</summary>
     public void Place(double moment, double passed, WorldPosition origin)
     {
-        _players.Place(moment, passed, origin);
+        _players.Place(moment, passed, origin, Obstacles);
         if (_bodyViews.Length < Listed.All.Count + _bodies.Trails.Count)
             Array.Resize(ref _bodyViews, 2 * (Listed.All.Count + _bodies.Trails.Count));
 

@@ -6,6 +6,7 @@ using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
@@ -16,7 +17,7 @@ internal sealed class Watcher(CrowdRig rig, PlayerId id)
 {
     private const int NearestCount = 5;
 
-    private readonly Surroundings _surroundings = new(new KnownComponents(null));
+    private readonly Surroundings _surroundings = Over(rig.Servers[0].Terrain.Field);
     private readonly PlaybackClock _clock = new();
     private readonly HashSet<PlayerId> _heard = [];
     private Dictionary<PlayerId, Vector3> _feet = [];
@@ -56,6 +57,13 @@ internal sealed class Watcher(CrowdRig rig, PlayerId id)
         if (Picture is { } picture)
             Measure(picture, place, _origin.Value, tick);
         _heard.Clear();
+    }
+
+    private static Surroundings Over(VoxelField terrain)
+    {
+        var surroundings = new Surroundings(new KnownComponents(null));
+        surroundings.Obstacles = new(terrain, surroundings.Structures);
+        return surroundings;
     }
 
     private void Measure(Picture picture, WorldPosition place, WorldPosition origin, uint tick)

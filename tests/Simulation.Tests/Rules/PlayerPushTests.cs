@@ -113,7 +113,7 @@ public sealed class PlayerPushTests
             var sent = new byte[HeldEntity.PlayerBytes];
             mobility.Write(sent, Mobility.SentAt);
             movement.Follow([0, HeldEntity.PlayerBytes, .. sent]);
-            return movement.TakePush();
+            return movement.TakePush().Velocity;
         }
     }
 
