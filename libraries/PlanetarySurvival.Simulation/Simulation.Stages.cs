@@ -120,7 +120,8 @@ public sealed partial class Simulation
         var construction = new Construction(context, regions, terrain, solids, structures, networks, access, space, _regrowth);
 
         // Rules and Gameplay
-        var surroundings = new Surroundings(context, regions, players, _ghosts, _entities, new LagCompensation(context, _scene.Scene));
+        var past = new LagCompensation(context, _scene.Scene, new(terrain.Field, solids));
+        var surroundings = new Surroundings(context, regions, players, _ghosts, _entities, past);
         var routes = new MessageRoutes(context, regions, surroundings);
         var places = new PlaceEffects(context, regions, edits, openGround);
         Messages = new Messages(

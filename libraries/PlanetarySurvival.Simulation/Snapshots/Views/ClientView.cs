@@ -78,6 +78,8 @@ internal sealed class ClientView
         : _far?.Shows(row) == true ? 0
         : null;
 
+    public FarFeed? Far => _far;
+
     /// <summary>The slots from this one on have never been used.</summary>
     public int SlotsEnd { get; private set; }
 
@@ -237,6 +239,7 @@ internal sealed class ClientView
         var serial = scene.Entities[row].Serial;
         _slots[slot] = new ViewSlot { Row = row, Serial = serial, SentTick = scene.Tick - ViewSlot.TicksMax, Bits = AppearBits };
         _slotOf[row] = (byte)(slot + 1);
+        _far?.HandOver(row, scene.Tick);
         SlotsEnd = Math.Max(SlotsEnd, slot + 1);
         SlotsVersion++;
         return true;
