@@ -21,6 +21,9 @@ public readonly record struct Entity
     /// <summary>Whether <see cref="Place"/> is its feet.</summary>
     internal bool IsUpright { get; init; }
 
+    /// <summary>Whether it is a player as the acting player saw it, so that its pose is rewound too.</summary>
+    internal bool IsAsSeen { get; init; }
+
     /// <summary>See <see cref="EntityAddress.NamedType"/>.</summary>
     internal ushort NamedType { get; init; }
 

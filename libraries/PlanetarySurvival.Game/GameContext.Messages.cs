@@ -21,6 +21,9 @@ public abstract partial class GameContext
     /// Sends a message to a player or entity within <see cref="RangeMetresMax"/>. Either the recipient's handlers or the handler of
     /// <see cref="GameBuilder.OnUndelivered"/> take effect, exactly once, whatever crashes. Messages can overtake each other.
     /// </summary>
+    /// <remarks>
+    /// It is undelivered if its player is teleported first, unless that player has sent it to itself, or it answers with items.
+    /// </remarks>
     public void Send<TMessage>(EntityId to, TMessage message)
         where TMessage : unmanaged => Send(new EntityAddress { Id = to }, message, null, 0, isPosted: false);
 

@@ -7,13 +7,16 @@ namespace PlanetarySurvival.Game;
 // A player's body, and what it holds in its hands.
 public abstract partial class GameContext
 {
-    /// <summary>A player's eyes, and where they look. In an action, that is the pose of the input that carries it.</summary>
+    /// <summary>
+    /// A player's eyes, and where they look. In an action, that is the pose of the input that carries it. A head that is tracked into
+    /// something solid stops 0.1 m before it.
+    /// </summary>
     public abstract GameRay Head { get; }
 
     /// <summary>In an action: the hand that performs it.</summary>
     public abstract Hand ActingHand { get; }
 
-    /// <summary>Returns a player's hand, and where it points.</summary>
+    /// <summary>Returns a player's hand, and where it points. A hand that is tracked into something solid stops 0.05 m before it.</summary>
     public abstract GameRay HandOf(Hand hand);
 
     /// <summary>

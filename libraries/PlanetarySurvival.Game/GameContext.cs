@@ -103,13 +103,15 @@ public abstract partial class GameContext
 
     /// <summary>
     /// Like <see cref="Find"/>, with lag compensation: in one of the game's actions, <see cref="Entity.Place"/> and
-    /// <see cref="Entity.Metres"/> are where the player saw the entity when it acted. In other handlers it is <see cref="Find"/>.
+    /// <see cref="Entity.Metres"/> are where the player saw the entity when it acted. It is null for a player who has been teleported
+    /// since. In other handlers it is <see cref="Find"/>.
     /// </summary>
     public abstract Entity? FindAsSeen(EntityId id);
 
     /// <summary>
     /// Returns the first terrain, solid structure, piece, plant, player or entity of the game along a ray, other than <see cref="Self"/>; or null.
-    /// Players and walkers are capsules, and other entities are spheres. They are where the server has them now.
+    /// A walker is a capsule, and any other entity a sphere. A player is a capsule from its feet to its tracked head, and its hands. They
+    /// are where the server has them now.
     /// </summary>
     /// <param name="ray">It must begin and end within <see cref="RangeMetresMax"/>.</param>
     /// <param name="metres">Its length.</param>
@@ -117,8 +119,9 @@ public abstract partial class GameContext
 
     /// <summary>
     /// Like <see cref="Raycast"/>, with lag compensation: in one of the game's actions, the ray meets players and moving entities where
-    /// the player saw them when it acted, also beyond a border. Terrain and structures count as they are now, and the hit's
-    /// <see cref="GameRayHit.Entity"/> has its present place. In other handlers it is <see cref="Raycast"/>.
+    /// the player saw them when it acted, in the pose that it saw, also beyond a border. It misses a player who has been teleported since.
+    /// Terrain and structures count as they are now, and the hit's <see cref="GameRayHit.Entity"/> has its present place. In other
+    /// handlers it is <see cref="Raycast"/>.
     /// </summary>
     /// <remarks>
     /// The rewind is the latency that the server has measured for that client, at most 250 ms, plus its interpolation delay.
@@ -127,7 +130,11 @@ public abstract partial class GameContext
     /// <param name="metres">Its length.</param>
     public abstract GameRayHit? RaycastAsSeen(GameRay ray, double metres);
 
-    /// <summary>Whether nothing solid lies between <see cref="Self"/> and another entity.</summary>
+    /// <summary>
+    /// Whether nothing solid lies between <see cref="Self"/> and another entity. A tracked player looks from its head, and is seen at its
+    /// head or chest. Walkers and other players look and are seen at a height of 1.2 m. A player from <see cref="FindAsSeen"/> has the
+    /// pose in which it was seen.
+    /// </summary>
     public abstract bool Sees(Entity other);
 
     /// <summary>
@@ -244,7 +251,7 @@ public abstract partial class GameContext
     /// <remarks>
     /// A player is pushed by at most 60 m/s, in steps of 1/64 m/s. Its client predicts the push, which therefore begins a round trip later,
     /// and after a second at the latest. The ground brakes at 40 m/s², so a level push of 9 m/s moves it a metre; push upwards for more.
-    /// A handler that teleports the player cancels the pushes that have not begun.
+    /// A teleport of any cause cancels the pushes that have not begun.
     /// </remarks>
     public abstract void Push(Vector3 metresPerSecond);
 

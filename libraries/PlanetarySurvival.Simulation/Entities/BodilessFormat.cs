@@ -18,7 +18,7 @@ namespace PlanetarySurvival.Simulation.Entities;
 ///    1  Number
 ///    1  Flags        2: a posted message was a timer (release 1.3); 8 and 16: ParcelCause; 32 and 64: MessagePhase; 128: detached timer
 ///    6  Item (2), Units (4)
-///   52  To, From     place (24) and named type (2)
+///   52  To, From     place (24) and named type (2). A player that is aimed at has 1 + its teleport count in the place of a type
 ///    n  Payload, or the bits of visited cells
 /// A parcel is its content with a cause. The entity's revision says when it is due, in seconds.
 /// </code></remarks>
@@ -66,9 +66,11 @@ internal static class BodilessFormat
             var (kind, number) = ((MessagePurpose)reader.Byte(), reader.Byte());
             flags = reader.Byte();
             var (item, units) = (new ItemId(reader.UInt16()), reader.UInt32());
-            message = new Message(id, kind, number, ReadPlace(ref reader, to), ReadPlace(ref reader, from), time)
+            to = ReadPlace(ref reader, to);
+            message = new Message(id, kind, number, to.Id.IsPlayer ? to with { NamedType = 0 } : to, ReadPlace(ref reader, from), time)
             {
                 Place = place,
+                TeleportCount = to is { Id.IsPlayer: true, NamedType: > 0 } ? (byte)(to.NamedType - 1) : null,
                 Item = item,
                 Units = units,
             };
@@ -134,7 +136,8 @@ internal static class BodilessFormat
         var from = message.From;
         writer.Put(to.Id.Value).Put(to.Id.IsPlayer).Put(from.Id.Value).Put(from.Id.IsPlayer).Int64(message.ExpiresAt);
         writer.Put((byte)message.Purpose).Put(message.Number).Put((byte)flags).Put(message.Item.Number).Put(message.Units);
-        writer.Put(to.Place).Put(to.NamedType).Put(from.Place).Put(from.NamedType).Bytes(payload.Bytes);
+        var typeOrCount = (ushort)(message.TeleportCount + 1 ?? to.NamedType);
+        writer.Put(to.Place).Put(typeOrCount).Put(from.Place).Put(from.NamedType).Bytes(payload.Bytes);
         return EntityRecord.Bodiless(message.Id, message.Place) with { Type = LongType, Components = new EntityComponents(bytes) };
     }
 

@@ -105,19 +105,28 @@ internal sealed partial class ActionStage(
 
     private ActionRefusal Play(Player player, in PlayerAction action)
     {
-        if (!game.TryFindTarget(player, action, out var target))
+        if (!game.TryFindTarget(player, action, out var target) || (target.Id.IsPlayer && game.AsSeen(target, player) is null))
             return ActionRefusal.Gone;
 
-        var refusal = target.Id.IsNone ? ActionRefusal.None : Reaches(player, action, MiddleOf(target));
+        var refusal = target.Id.IsNone ? ActionRefusal.None : Reaches(player, action, target, seenBy: null);
         return refusal == ActionRefusal.None || (game.IsJudgedAsSeen(action, target) && ReachesAsSeen(player, action, target))
             ? game.Act(player, action, target, reachesNow: refusal == ActionRefusal.None)
             : refusal;
     }
 
-    private static WorldPosition MiddleOf(in Entity entity) => entity.IsUpright ? Vertical.Above(entity.Place, 1) : entity.Place;
-
     private bool ReachesAsSeen(Player player, in PlayerAction action, in Entity target) =>
-        Reaches(player, action, MiddleOf(game.AsSeen(target, player))) == ActionRefusal.None;
+        Reaches(player, action, target, seenBy: player) == ActionRefusal.None;
+
+    private ActionRefusal Reaches(Player player, in PlayerAction action, in Entity target, Player? seenBy)
+    {
+        if (!target.IsUpright)
+            return Reaches(player, action, seenBy is null ? target.Place : game.AsSeen(target, seenBy)!.Value.Place);
+        if (game.FigureOf(target, seenBy) is not { } figure)
+            return ActionRefusal.Gone;
+
+        var refusal = Reaches(player, action, figure.Middle.ToWorld());
+        return refusal != ActionRefusal.None && figure.Eyes is { } eyes ? Reaches(player, action, eyes.ToWorld()) : refusal;
+    }
 
     /// <summary>Like <see cref="Permits"/>, but the player may also reach the item drop where it saw it.</summary>
     private ActionRefusal PermitsTaking(Player player, in PlayerAction action, WorldPosition place)

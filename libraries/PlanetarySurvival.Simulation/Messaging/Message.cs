@@ -18,6 +18,11 @@ internal readonly record struct Message(
 
     public MessagePhase Phase { get; private init; } = Purpose == MessagePurpose.Near ? MessagePhase.Searching : MessagePhase.Travelling;
 
+    /// <summary>
+    /// For a message that is aimed at a player: the player's <see cref="TeleportCounter"/> when it was sent. It ends if that changes.
+    /// </summary>
+    public byte? TeleportCount { get; init; }
+
     public ItemId Item { get; init; }
 
     public uint Units { get; init; }
@@ -60,6 +65,9 @@ internal readonly record struct Message(
 
     /// <summary>The running time at which it entered its present leg: to the recipient, or back.</summary>
     public long SentAt => ExpiresAt - (Purpose == MessagePurpose.Near && !IsReturning ? NearMilliseconds : PostedMilliseconds);
+
+    /// <summary>Whether it was aimed at its player before a teleport, given the player's present count.</summary>
+    public bool Misses(byte teleportCount) => TeleportCount is { } aimed && aimed != teleportCount;
 
     /// <summary>The same message in another phase.</summary>
     /// <exception cref="InvalidOperationException">No message goes from its phase to that one.</exception>

@@ -98,6 +98,13 @@ internal sealed class PlayerGameState
         NoteChange();
     }
 
+    /// <summary>Forgets the pushes that have not begun.</summary>
+    public void CancelPushes()
+    {
+        if (Mobility.In(Components) is { IsPushed: true } mobility)
+            Update(mobility.WithoutPushes());
+    }
+
     private int Encode()
     {
         if (MailNumber == 0 && Destination is null && LastOrder == 0 && Bag.IsEmpty && Components.IsEmpty)

@@ -107,7 +107,10 @@ internal sealed class GameStage(
     }
 
     /// <inheritdoc cref="Surroundings.AsSeen"/>
-    public Entity AsSeen(in Entity entity, Player by) => surroundings.AsSeen(entity, by);
+    public Entity? AsSeen(in Entity entity, Player by) => surroundings.AsSeen(entity, by);
+
+    /// <summary>The body of a player or walker: as somebody saw it, or as it is.</summary>
+    public Figure? FigureOf(in Entity entity, Player? by) => surroundings.FigureOf(entity, by);
 
     /// <summary>Whether a game action counts if the player reaches its target only where it saw it.</summary>
     public bool IsJudgedAsSeen(in PlayerAction action, in Entity target) => context.Game?.ActionOf(action.Size) is { } handler &&

@@ -9,8 +9,6 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// <summary>Finds the first thing along a ray.</summary>
 internal static class Rays
 {
-    private const double BodyRadiusMetres = 0.4;
-
     /// <summary>
     /// With <paramref name="seenBy"/>, players and moving entities are where that player saw them. The hit has their present state.
     /// </summary>
@@ -36,17 +34,21 @@ internal static class Rays
                 : new Entity { Id = box.Structure };
         }
 
+        var beam = new Beam(from, way);
         foreach (var player in surroundings.Players)
         {
-            if (player.Id != self.Id && Meets(from, way, surroundings.AsSeen(player, seenBy), BodyRadiusMetres, ref metres))
+            if (player.Id != self.Id && MeetsUpright(beam, surroundings, player, seenBy, ref metres))
                 hit = player;
         }
 
         foreach (var (entity, type) in surroundings.EntitiesAround(self.Place))
         {
-            var radius = entity.IsUpright ? BodyRadiusMetres : Math.Max(type.Shape.HalfX, Math.Max(type.Shape.HalfY, type.Shape.HalfZ));
-            if (type.Motion != EntityMotion.None && entity.Id != self.Id &&
-                Meets(from, way, surroundings.AsSeen(entity, seenBy), radius, ref metres))
+            if (type.Motion == EntityMotion.None || entity.Id == self.Id)
+                continue;
+
+            if (entity.IsUpright
+                ? MeetsUpright(beam, surroundings, entity, seenBy, ref metres)
+                : MeetsSphere(beam, surroundings.AsSeen(entity, seenBy)!.Value.Place, type.Shape, ref metres))
                 hit = entity;
         }
 
@@ -64,29 +66,20 @@ internal static class Rays
         };
     }
 
-    // A capsule is five overlapping spheres.
-    private static bool Meets(DoubleVector from, DoubleVector way, in Entity entity, double radius, ref double metres)
-    {
-        var place = DoubleVector.From(entity.Place);
-        if ((place - from).Length > metres + radius + 2)
-            return false;
-        if (!entity.IsUpright)
-            return Meets(place - from, way, radius, ref metres);
+    private static bool MeetsUpright(in Beam beam, Surroundings surroundings, in Entity entity, Player? seenBy, ref double metres) =>
+        (seenBy is not null || IsNear(beam, entity.Place, metres)) && surroundings.AppearanceOf(entity, seenBy, beam) is { } seen &&
+        IsNear(beam, seen.Place, metres) && surroundings.FigureOf(seen).Meets(beam, ref metres);
 
-        var (up, meets) = (place.NormalizedOr(default), false);
-        for (var i = 0; i < 5; i++)
-            meets |= Meets(place + up * (radius + 0.25 * i) - from, way, radius, ref metres);
-        return meets;
-    }
+    private static bool IsNear(in Beam beam, WorldPosition feet, double metres) =>
+        beam.EntryOf(DoubleVector.From(feet), Figure.ReachMetres) < metres;
 
-    private static bool Meets(DoubleVector centre, DoubleVector way, double radius, ref double metres)
+    private static bool MeetsSphere(in Beam beam, WorldPosition centre, in BodyShape shape, ref double metres)
     {
-        var along = DoubleVector.Dot(centre, way);
-        var halfChordSquared = radius * radius - (centre.LengthSquared - along * along);
-        if (halfChordSquared < 0 || along + Math.Sqrt(halfChordSquared) < 0 || along - Math.Sqrt(halfChordSquared) >= metres)
+        var radius = Math.Max(shape.HalfX, Math.Max(shape.HalfY, shape.HalfZ));
+        if (beam.EntryOf(DoubleVector.From(centre), radius) is not { } entry || entry >= metres)
             return false;
 
-        metres = Math.Max(0, along - Math.Sqrt(halfChordSquared));
+        metres = entry;
         return true;
     }
 }

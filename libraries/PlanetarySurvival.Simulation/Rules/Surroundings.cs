@@ -3,6 +3,7 @@ using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -47,8 +48,34 @@ internal sealed class Surroundings(
         return _entities;
     }
 
-    /// <summary>An entity at the place where a player saw it when it acted; as it is now without a player.</summary>
-    public Entity AsSeen(in Entity entity, Player? by) => by is null ? entity : entity with { Place = past.PlaceOf(entity, by) };
+    /// <summary>
+    /// An entity at the place where a player saw it when it acted; as it is now without a player. Null for a player who has been teleported
+    /// since.
+    /// </summary>
+    public Entity? AsSeen(in Entity entity, Player? by) => by is null ? entity
+        : !entity.Id.IsPlayer ? entity with { Place = past.PlaceOf(entity, by) }
+        : AppearanceOf(entity, by) is { } seen ? entity with { Place = seen.Place, IsAsSeen = true }
+        : null;
+
+    /// <summary>The same for a player or walker, with its pose. With a ray, it is exact only where that may meet it.</summary>
+    public Appearance? AppearanceOf(in Entity entity, Player? by, in Beam? ray = null)
+    {
+        if (!entity.Id.IsPlayer)
+            return Appearance.Standing(by is null ? entity.Place : past.PlaceOf(entity, by));
+
+        var now = (Present(entity.Id) ?? Appearance.Standing(default)) with { Place = entity.Place };
+        return by is null || entity.Id == by.Id ? now : past.Rewind(entity.Id, now, by, ray);
+    }
+
+    public Figure? FigureOf(in Entity entity, Player? by) => AppearanceOf(entity, by) is { } seen ? FigureOf(seen) : null;
+
+    public Figure FigureOf(in Appearance appearance) => new(appearance, past.Obstacles);
+
+    /// <summary>The newest known state of a player; null for any other id.</summary>
+    public Appearance? Present(EntityId id) => !id.IsPlayer ? null
+        : players.Find(new PlayerId(id.Value)) is { HasLeft: false } player ? Appearance.Of(player)
+        : ghosts.TryGet(new PlayerId(id.Value), out var ghost) ? Appearance.Of(ghost.Place, ghost.Frame)
+        : null;
 
     /// <summary>Lists the entities anew. Between two ticks, lists can arrive and regions can open.</summary>
     public void Refresh() => BeginEntities();

@@ -32,6 +32,9 @@ internal sealed class Extra
     /// <summary>Makes the input of a sequence.</summary>
     public Func<uint, PlayerInput> Behaviour { get; set; } = _ => default;
 
+    /// <summary>Without one, it talks with its hands.</summary>
+    public QuantisedPose? Pose { get; set; }
+
     public Player State => _server.Simulation.Players[Id];
 
     // The transport's ids are positive.
@@ -46,7 +49,7 @@ internal sealed class Extra
 
         var sequence = player.Inputs.Applied + 1;
         var seen = new SnapshotsSeen(_server.Simulation.Context.Tick, uint.MaxValue);
-        var packet = new InputPacket(seen, _motion.Next(0, MotionKind.Gesture), sequence, [Behaviour(sequence)]);
+        var packet = new InputPacket(seen, Pose ?? _motion.Next(0, MotionKind.Gesture), sequence, [Behaviour(sequence)]);
         _server.Simulation.ClientMessage(Connection, _buffer.AsSpan(0, packet.Write(_buffer)));
     }
 }

@@ -37,6 +37,8 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
     /// <summary>What it does in each tick.</summary>
     public PlayerInput Input { get; set; }
 
+    public QuantisedPose Pose { get; set; } = QuantisedPose.Standing;
+
     public DenyReason Denied { get; set; }
 
     public bool IsSilent { get; set; }
@@ -132,7 +134,7 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
             rig.Owner.ClientMessage(connection, GameAction.TailMessage(_sent, Tail, _buffer));
 
         var input = Input with { Action = _sent == _actionInput ? _action : default };
-        var packet = new InputPacket(_seen, QuantisedPose.Standing, _sent, [Marks ? Components.Movement.Mark(input) : input]);
+        var packet = new InputPacket(_seen, Pose, _sent, [Marks ? Components.Movement.Mark(input) : input]);
         rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, packet.Write(_buffer)));
     }
 

@@ -174,7 +174,7 @@ public sealed class TownTests
         var door = LockedHabitat.Built(1, "door", GameRig.Beside(1, 500), owner: 1);
         var world = new GameRig(GameDefinition.Of<Survival>(), [door]).Owner;
         var (ghosts, copies) = Borders(world);
-        var past = new LagCompensation(world.Context, new Scene());
+        var past = new LagCompensation(world.Context, new Scene(), new(world.Terrain.Field, world.Solids));
         var surroundings = new Surroundings(world.Context, world.Regions, world.Players, ghosts, copies, past);
 
         Assert.Empty(surroundings.EntitiesAround(GameRig.Beside(-600, 500)));

@@ -43,6 +43,10 @@ internal sealed class MessageRoutes(TickContext context, OwnedRegions regions, S
         return true;
     }
 
+    /// <summary>Whether the player that a message is aimed at is known to have been teleported since.</summary>
+    public bool HasMissed(in Message message) =>
+        message.TeleportCount is not null && surroundings.Present(message.To.Id) is { } player && message.Misses(player.TeleportCount);
+
     /// <summary>Takes the next step for a message that has not taken effect here.</summary>
     public void Forward(OwnedRegion region, PendingMessage pending, DeliveryResult delivery)
     {

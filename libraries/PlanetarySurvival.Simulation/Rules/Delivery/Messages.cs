@@ -188,7 +188,8 @@ internal sealed class Messages(
         // A crash in a database outage sets the running time back. A near message must not wait for all that time again.
         var left = message.ExpiresAt - context.RunningMilliseconds;
         return left <= 0 || (message.Purpose == MessagePurpose.Near && left >= 2 * Message.NearMilliseconds) || ExpiresEarly(message) ||
-            context.Tick - pending.RefusedTick >= RefusedTicksMax || pending.Searches > MessageRoutes.SearchesMax;
+            context.Tick - pending.RefusedTick >= RefusedTicksMax || pending.Searches > MessageRoutes.SearchesMax ||
+            routes.HasMissed(message);
     }
 
     private bool ExpiresEarly(in Message message) => ChooseExpired is not null &&

@@ -46,7 +46,7 @@ internal sealed class Recipients(
     private DeliveryResult ToPlayer(OwnedRegion region, in Message message, ReadOnlySpan<Handler> handlers, in Trigger trigger)
     {
         if (players.Find(new PlayerId(message.To.Id.Value)) is not { HasLeft: false } player ||
-            player.Region != region || !Reaches(message, player.Place))
+            player.Region != region || !Reaches(message, player.Place) || message.Misses(player.TeleportCount))
             return DeliveryResult.NotHere;
 
         var items = player.Items;

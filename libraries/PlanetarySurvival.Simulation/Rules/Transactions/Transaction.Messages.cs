@@ -40,6 +40,7 @@ internal sealed partial class Transaction
         var sent = new Message(_region.NextBody(), purpose, message.Number, address, from, expiry)
         {
             Place = _self.Place,
+            TeleportCount = purpose == MessagePurpose.Near ? AimAt(to.Id, items.Units) : null,
             Item = items.Item,
             Units = items.Units,
             Payload = new(payload),
@@ -50,6 +51,10 @@ internal sealed partial class Transaction
             Send(sent, message.Name);
         return true;
     }
+
+    // An answer with items is the second half of an exchange, which the player has paid for.
+    private byte? AimAt(EntityId to, uint units) =>
+        to == _self.Id || (to == Sender && units > 0) ? null : surroundings.Present(to)?.TeleportCount;
 
     private static Message Returned(OwnedRegion region, in EntityAddress to, ItemId item, uint units, WorldPosition place, long expiry) =>
         new(region.NextBody(), MessagePurpose.Returned, 0, to, default, expiry) { Place = place, Item = item, Units = units };

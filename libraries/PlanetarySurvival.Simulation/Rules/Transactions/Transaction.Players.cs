@@ -13,11 +13,11 @@ internal sealed partial class Transaction
 {
     private readonly HandEffect _hands = new();
 
-    public override GameRay Head => Poses.InWorld(Player(nameof(Head)).Pose.ToPose().Head, _self.Place, _player!.Yaw);
+    public override GameRay Head => InWorld(OwnFigure(nameof(Head)).Head);
 
     public override Hand ActingHand => _trigger.Hand;
 
-    public override GameRay HandOf(Hand hand) => Poses.InWorld(Player(nameof(HandOf)).Pose.ToPose().Of(hand), _self.Place, _player!.Yaw);
+    public override GameRay HandOf(Hand hand) => InWorld(OwnFigure(nameof(HandOf)).HandOf(hand));
 
     public override string? HeldType(Hand hand) =>
         Read(hand, nameof(HeldType)) is { IsEmpty: false } held ? Game.TypeOf(held.Type)?.Name ?? $"#{held.Type}" : null;
@@ -55,7 +55,8 @@ internal sealed partial class Transaction
         if (!DoubleVector.From(metresPerSecond).IsFinite)
             throw new ArgumentOutOfRangeException(nameof(metresPerSecond), $"The velocity must be finite, but is {metresPerSecond}.");
 
-        var place = HandOf(hand).From;
+        // A hand that is stopped at a wall leaves no room for what it holds.
+        var place = InWorld(_player!.Pose.ToPose().Of(hand)).From;
         if (!Ruins.IsWayClear(Middle, place, solids) || GroundQueries.Depth(terrain.Field, place, default) > 0)
             place = Middle;
         if (held.IsEmpty || Game.TypeOf(held.Type) is not { } type)
@@ -97,6 +98,10 @@ internal sealed partial class Transaction
             ? held.Components.Open(component)
             : throw new InvalidOperationException($"The {hand} hand holds nothing that is declared With<{component.Name}>().");
     }
+
+    private Figure OwnFigure(string member) => surroundings.FigureOf(Appearance.Of(Player(member)));
+
+    private GameRay InWorld(in TrackedPose pose) => Poses.InWorld(pose, _self.Place, _player!.Yaw);
 
     private HandState Read(Hand hand, string member)
     {

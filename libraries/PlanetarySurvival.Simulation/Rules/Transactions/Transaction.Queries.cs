@@ -76,7 +76,8 @@ internal sealed partial class Transaction
         return !id.IsPlayer && surroundings.TryFind(id, out var found) && !found.IsAsleep ? InRange(found.Entity) : null;
     }
 
-    public override Entity? FindAsSeen(EntityId id) => Find(id) is { } entity ? InRange(surroundings.AsSeen(entity, Actor)) : null;
+    public override Entity? FindAsSeen(EntityId id) =>
+        Find(id) is { } entity && surroundings.AsSeen(entity, Actor) is { } seen ? InRange(seen) : null;
 
     public override GameRayHit? Raycast(GameRay ray, double metres) => Raycast(ray, metres, seenBy: null);
 
@@ -85,14 +86,13 @@ internal sealed partial class Transaction
     public override bool Sees(Entity other)
     {
         Count();
-        var (from, to) = (EyesOf(_self), EyesOf(other));
-        var metres = from.DistanceMetres(to);
+        var from = _self.IsUpright && FigureOf(_self) is { } own ? own.Eyes ?? own.Chest : DoubleVector.From(_self.Place);
         var except = _entity.Structure is not null ? _entity.Body.Id : new BodyId(other.Id.IsPlayer ? 0 : other.Id.Value);
-        return metres <= RangeMetresMax &&
-            !GroundQueries.TryRaycast(terrain.Field, from, new GroundRayQuestion(default, to.RelativeTo(from), (float)metres), out _) &&
-            !solids.IsBetween(DoubleVector.From(from), DoubleVector.From(to), except, wallsOnly: false);
+        if (!other.IsUpright)
+            return IsInSight(from, DoubleVector.From(other.Place), except);
 
-        static WorldPosition EyesOf(Entity entity) => entity.IsUpright ? Vertical.Above(entity.Place, 1.2) : entity.Place;
+        return FigureOf(other) is { } figure &&
+            (IsInSight(from, figure.Chest, except) || (figure.Eyes is { } eyes && IsInSight(from, eyes, except)));
     }
 
     public override double MetresFromSpawn(WorldPosition place)
@@ -216,6 +216,11 @@ internal sealed partial class Transaction
         CountRange(Math.Max(ray.From.DistanceMetres(_self.Place), end.DistanceMetres(_self.Place)));
         return Rays.Cast(terrain, solids, surroundings, _self, ray, metres, seenBy);
     }
+
+    private Figure? FigureOf(in Entity entity) => surroundings.FigureOf(entity, entity.IsAsSeen ? Actor : null);
+
+    private bool IsInSight(DoubleVector from, DoubleVector to, BodyId except) => (to - from).Length is <= RangeMetresMax and var metres &&
+        !GroundRay.TryCast(terrain.Field, from, to - from, metres, out _) && !solids.IsBetween(from, to, except, wallsOnly: false);
 
     private static DoubleVector DirectionOf(WorldPosition place) => DoubleVector.From(place).NormalizedOr(new DoubleVector(0, 1, 0));
 

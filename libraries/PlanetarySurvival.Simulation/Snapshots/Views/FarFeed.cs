@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Reach;
 
 namespace PlanetarySurvival.Simulation.Snapshots;
 
@@ -42,6 +43,9 @@ internal sealed class FarFeed
     private uint _roundTick;
     private uint _lastTick;
 
+    /// <summary>Until this round ends, the client may show players of whom only a former server has told it.</summary>
+    private bool _isFirstRound;
+
     private enum Phase : byte
     {
         Unknown,
@@ -49,6 +53,9 @@ internal sealed class FarFeed
         Shown,
         Vanishing,
     }
+
+    /// <summary>It has states only for a client that shows the game, because no other can aim at a player.</summary>
+    public FarLog Log { get; } = new();
 
     /// <summary>How many players the far tier carries on a budget, in bits a tick.</summary>
     public static int PlayersMax(float budget) => (int)(ShareMax * budget * RoundTicksMax / FarEntry.BitsUsually);
@@ -59,6 +66,9 @@ internal sealed class FarFeed
 
     /// <summary>Whether the client is sent the player in a row.</summary>
     public bool Shows(int row) => _known[row].Phase is Phase.Appearing or Phase.Shown;
+
+    /// <summary>The number in <see cref="Log"/> of the newest state of the player in a row.</summary>
+    public uint NewestOf(int row) => _known[row].Newest;
 
     /// <param name="viewer">The client's eyes.</param>
     /// <param name="reachSquare">The square of the distance, in steps, up to which players are shown.</param>
@@ -81,13 +91,14 @@ internal sealed class FarFeed
             Restart();
         _bits = Math.Min(_bits, 0) + _bitsPerTick * Math.Min(tick - _lastTick, Scene.IntervalMax);
         _lastTick = tick;
+        Log.Acknowledge(tick, received);
         while (_unacknowledged.TryPeek(out var sent) && tick - sent.Tick is var age && IsDecided(age, received))
         {
             _unacknowledged.Dequeue();
             if (_known[sent.Row].Phase != sent.Phase)
                 continue;
 
-            if (age < SnapshotLimits.TicksKept && (received >> (int)age & 1) != 0)
+            if (IsReceived(age, received))
                 Acknowledge(ref _known[sent.Row]);
             else if (sent.Phase == Phase.Appearing)
                 _lost.Enqueue(sent.Row);
@@ -97,6 +108,7 @@ internal sealed class FarFeed
         {
             _next = 0;
             _roundTick = tick;
+            _isFirstRound = false;
         }
 
         return _next < 0 && _lost.Count == 0 ? 0 : (int)Math.Max(_bits, 0);
@@ -105,8 +117,18 @@ internal sealed class FarFeed
     /// <summary>Adds a player to the snapshot that takes its slot away, so that the client goes on showing it.</summary>
     public void TakeOver(ref SnapshotWriter writer, SceneEncoder encoder, int row)
     {
-        if (IsShown(encoder.Scene, row))
-            Write(ref writer, encoder, row, isShown: true);
+        if (!IsShown(encoder.Scene, row))
+            return;
+
+        Assume(encoder.Scene, row);
+        Write(ref writer, encoder, row, isShown: true);
+    }
+
+    /// <summary>Notes that an entity gets a slot.</summary>
+    public void HandOver(int row, uint tick)
+    {
+        if (_known[row].Newest != 0)
+            _known[row].Newest = Log.End(_known[row].Newest, tick);
     }
 
     /// <summary>Goes on with the round, as far as this snapshot's share lasts.</summary>
@@ -129,6 +151,8 @@ internal sealed class FarFeed
                 _next = row + 1 < scene.Entities.Length ? row + 1 : -1;
 
             var isShown = IsShown(scene, row);
+            if (_isFirstRound && isShown && _known[row].Phase == Phase.Unknown && slotOf[row] == 0)
+                Assume(scene, row);
             if (isShown ? slotOf[row] == 0 : _known[row].Phase != Phase.Unknown)
                 Write(ref writer, encoder, row, isShown);
         }
@@ -137,7 +161,12 @@ internal sealed class FarFeed
     }
 
     /// <summary>The client has acknowledged this snapshot or a later one, or it is too late for that.</summary>
-    private static bool IsDecided(uint age, ulong received) => age >= SnapshotLimits.TicksKept || received << (63 - (int)age) != 0;
+    public static bool IsDecided(uint age, ulong received) => age >= SnapshotLimits.TicksKept || received << (63 - (int)age) != 0;
+
+    public static bool IsReceived(uint age, ulong received) => age < SnapshotLimits.TicksKept && (received >> (int)age & 1) != 0;
+
+    private void Assume(Scene scene, int row) => _known[row].Newest =
+        Log.Assume(_lastTick - FarCourse.VelocityTicksMin, CoarseCode.Pack(scene.Before(row, FarCourse.VelocityTicksMin)));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool IsShown(Scene scene, int row)
@@ -158,6 +187,7 @@ internal sealed class FarFeed
     private void Write(ref SnapshotWriter writer, SceneEncoder encoder, int row, bool isShown)
     {
         ref var known = ref _known[row];
+        known.Newest = isShown && _viewer.KnowsGame ? Log.Add(known.Newest, _lastTick, encoder.Coarse(row)) : 0;
         if (isShown && known.Phase == Phase.Shown)
         {
             writer.Far(new FarEntry(row, FarChange.Moves, 0, encoder.Coarse(row)));
@@ -187,10 +217,12 @@ internal sealed class FarFeed
         _lost.Clear();
         _knownCount = _next = 0;
         _roundTick = 0;
+        _isFirstRound = true;
     }
 
     private struct Known
     {
+        public uint Newest;
         public ushort Serial;
         public Phase Phase;
     }

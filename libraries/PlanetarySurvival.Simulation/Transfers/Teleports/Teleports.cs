@@ -189,6 +189,8 @@ internal sealed class Teleports(TickContext context, PlayerRoster players, OpenG
         player.Game.Destination = null;
         if (teleport.Id != 0)
             player.Game.LastOrder = teleport.Id;
+        if (isAtDestination || teleport.IsFallback)
+            player.Game.CancelPushes();
         rules.Ended(player, new Arrival(teleport.Cause, isAtDestination));
         _landed.Add((player, teleport.Id, player.LogState()));
     }

@@ -39,6 +39,7 @@ internal sealed class Scene
     private readonly EntityTraits[] _traits = new EntityTraits[EntitiesMax];
     private readonly EntityFrame[] _frames = new EntityFrame[EntitiesMax];
     private readonly Course[] _courses = new Course[EntitiesMax];
+    private readonly uint[] _teleportTicks = new uint[EntitiesMax];
     private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
     private readonly List<(int Row, uint Tick)> _woken = new(EntitiesMax);
     private int _rowsEnd;
@@ -68,11 +69,16 @@ internal sealed class Scene
     /// <summary>The row of a present entity; null if it is not shown.</summary>
     public int? RowOf(EntityId id) => _rows.TryGetValue((!id.IsPlayer, id.Value), out var row) ? row : null;
 
+    /// <summary>The tick in which a present player was first shown after its last teleport; 0 if the scene has seen none.</summary>
+    public uint TeleportTickOf(int row) => _teleportTicks[row];
+
+    /// <summary>The state of a present entity that is nearest to a moment.</summary>
+    public ref readonly EntityFrame FrameAt(int row, double tick) => ref Before(row, (int)Math.Round(TicksSince(row, tick)));
+
     /// <summary>Where clients were shown a present entity at a moment, which is clamped to the ticks that are kept.</summary>
     public WorldPosition PlaceAt(int row, double tick)
     {
-        // A ghost keeps each sample for three ticks, while clients move it on towards the next.
-        var ticks = Math.Clamp(Tick - tick - (_entities[row].SampleTick == 0 ? 0 : 1), 0, SnapshotLimits.TicksKept - 1);
+        var ticks = TicksSince(row, tick);
         ref readonly var after = ref Before(row, (int)ticks);
         ref readonly var before = ref Before(row, (int)Math.Ceiling(ticks));
         var (later, earlier) = (after.Place.ToWorld(), before.Place.ToWorld());
@@ -124,6 +130,10 @@ internal sealed class Scene
         return Show(row, frame);
     }
 
+    // A ghost keeps each sample for three ticks, while clients move it on towards the next.
+    private double TicksSince(int row, double tick) =>
+        Math.Clamp(Tick - tick - (_entities[row].SampleTick == 0 ? 0 : 1), 0, SnapshotLimits.TicksKept - 1);
+
     private int Show(int row, in EntityFrame frame)
     {
         ref var entity = ref _entities[row];
@@ -133,6 +143,8 @@ internal sealed class Scene
                 _woken.Add((row, Tick));
             if (!entity.HasHistory)
                 BeginHistory(row);
+            if (frame.TeleportCount != _frames[row].TeleportCount)
+                _teleportTicks[row] = Tick;
 
             _frames[row] = frame;
             entity.ChangedTick = Tick;
@@ -247,6 +259,7 @@ internal sealed class Scene
 
         _rows.Add(KeyOf(traits), row);
         _traits[row] = traits;
+        _teleportTicks[row] = 0;
         CameTick = Tick;
         _entities[row] = new SceneEntity
         {
