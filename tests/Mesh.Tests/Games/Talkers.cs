@@ -25,5 +25,7 @@ internal sealed class Talkers : IGame
         .Stream(1, bytesPerSecond: 1000, metres: 25, nearest: 3)
         .Stream(2, bytesPerSecond: 500, metres: 25, nearest: 5, StreamKind.Tracking, framesPerSecond: 10);
 
-    private static PlayerInput Commute(Bot bot, double z, int ticks) => bot.Towards(bot.Tick / ticks % 2 == 0 ? 5 : -5, z);
+    // They stop after the faults. A link's rate needs a few seconds on one server to recover, and until then it carries fewer speakers.
+    private static PlayerInput Commute(Bot bot, double z, int ticks) =>
+        bot.Tick > 1600 ? default : bot.Towards(bot.Tick / ticks % 2 == 0 ? 5 : -5, z);
 }
