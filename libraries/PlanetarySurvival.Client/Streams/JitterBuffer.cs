@@ -26,6 +26,9 @@ internal sealed class JitterBuffer(GameStream stream)
     /// <summary>A number that lies further back is no old frame: the speaker has logged in again, and counts anew.</summary>
     private const double StaleSecondsMax = 10;
 
+    /// <summary>The last frames of a speaker's former login can come after the first ones of its next.</summary>
+    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(0.5);
+
     private readonly byte[] _bytes = new byte[FramesKept * stream.FrameBytesMax];
     private readonly (long Number, int Length)[] _frames = new (long, int)[FramesKept];
     private readonly double[] _lateness = new double[LatenessKept];
@@ -48,9 +51,10 @@ internal sealed class JitterBuffer(GameStream stream)
     {
         var now = Periods(time.TotalSeconds);
         var number = _newest + (short)(wrapped - (ushort)_newest);
-        if (_arrivals == 0 || number < _played - Periods(StaleSecondsMax) || number + _delay - now >= FramesKept)
+        var countsAnew = number < _played - Periods(StaleSecondsMax) || number + _delay - now >= FramesKept;
+        if (_arrivals == 0 || (countsAnew && time - HeardAt > RestartAfter))
             Restart(number);
-        if (number <= _played || number <= _newest - FramesKept || Has(number))
+        else if (countsAnew || number <= _played || number <= _newest - FramesKept || Has(number))
             return;
 
         HeardAt = time;

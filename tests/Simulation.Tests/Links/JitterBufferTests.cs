@@ -54,6 +54,10 @@ public sealed class JitterBufferTests
         Assert.Equal([20_000, first, first + 1], Play([(20_000, 0), (first, 1000), (first + 1, 1020)]).Select(one => one.Number).Except([-1]));
 
     [Fact]
+    public void A_late_frame_of_a_former_login_is_not_played_among_those_of_the_next() =>
+        Assert.Equal([9_000, 9_001], Play([(9_000, 0), (20_000, 10), (9_001, 20)]).Select(frame => frame.Number).Except([-1]));
+
+    [Fact]
     public void A_frame_that_was_overtaken_is_not_taken_for_the_next_speaker_of_its_channel()
     {
         var channels = new SpeakerChannels();
