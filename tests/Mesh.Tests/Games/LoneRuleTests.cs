@@ -23,6 +23,7 @@ public sealed class LoneRuleTests
     {
         [nameof(Auctions)] = () => Alone(game => Auctions.Define(WithParcels(game), Period), Any<Recipient>(one => one.Parcels > 0))
             .WithBot(-1, Z, Does(new UseAuction(Name, Grain: 2, 0)), ("grain", 2)),
+        [nameof(BodyTracking)] = () => Speaking(Alone(BodyTracking.Define, _ => true)),
         [nameof(Boots)] = () => Alone(Boots.Define, Any<Feet>(feet => feet.HasBoots)).WithBot(-1, Z, _ => default, ("boots", 1)),
         [nameof(Bows)] = () => Alone(Bows.Define, Any<Score>(score => score.Hits > 0))
             .WithEntity("target", 5, Z).WithBot(-1, Z, Shoots, ("arrow", 50)),
@@ -72,6 +73,13 @@ public sealed class LoneRuleTests
         Assert.Contains(GameLedger.FigureOf("it works"), mesh.Figures.Keys);
 
         string OwnerAt(double x) => mesh.Map.Regions.Values.Single(region => region.Id.Contains(ThinWorld.Beside(x, Z))).Owner.Server;
+    }
+
+    // No state shows a stream. The simulator checks that each of the two bots gets the other's frames.
+    private static MeshSimulator Speaking(MeshSimulator simulator)
+    {
+        simulator.HasSpeakers = true;
+        return simulator.WithBot(-1, Z, _ => default).WithBot(1, Z, _ => default);
     }
 
     private static MeshSimulator Alone(Action<GameBuilder> rule, Func<Census, bool> goal) =>

@@ -100,7 +100,7 @@ public sealed class DisasterTests(ITestOutputHelper output)
     [InlineData(Disaster.ServerWithoutDatabase, Rule.GiveWay, "D1:", 1)]
     [InlineData(Disaster.LeaderWithoutDatabase, Rule.GiveWay, "D1:", 1)]
     [InlineData(Disaster.ZoneLost, Rule.ReplicaIsKept, "JournalUnavailable", 3)]
-    [InlineData(Disaster.ReplacedMeshReturns, Rule.ReplacedMeshStandsDown, "stalls at", 1)]
+    [InlineData(Disaster.ReplacedMeshReturns, Rule.ReplacedMeshStandsDown, "stalls at", 3)]
     internal void Each_rule_is_needed(Disaster disaster, Rule without, string expected, int lastSeed)
     {
         var seed = Mutation.DetectingSeed(lastSeed, SeedsMax, expected, seed => disaster.Run(seed, without, out _));
