@@ -108,7 +108,10 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     public Task<IReadOnlyList<string>> GetBlockedAsync(CancellationToken cancellation = default) =>
         AskAsync(session => gateway.GetBlocksAsync(session, cancellation), cancellation);
 
-    /// <summary>Blocks a player's chat. Returns false if no other player has that name. A full list is <see cref="GatewayFailure.Refused"/>.</summary>
+    /// <summary>
+    /// Blocks a player's chat and voice. Returns false if no other player has that name. A full list is
+    /// <see cref="GatewayFailure.Refused"/>.
+    /// </summary>
     public Task<bool> BlockAsync(string player, CancellationToken cancellation = default) =>
         AskAsync(session => gateway.ChangeListAsync(session, HttpMethod.Put, "blocks", player, cancellation), cancellation);
 
