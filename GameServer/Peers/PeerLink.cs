@@ -54,7 +54,8 @@ internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers
 
     /// <summary>Whether a sixteenth of what would break the link waits for the tick thread.</summary>
     public bool IsInboundBehind =>
-        Volatile.Read(ref InboundFrames) > PeerLimits.InboundFramesMax / 16 || Volatile.Read(ref InboundBytes) > PeerLimits.InboundBytesMax / 16;
+        Volatile.Read(ref InboundFrames) > PeerLimits.InboundFramesMax / 16 ||
+        Volatile.Read(ref InboundBytes) > PeerLimits.InboundBytesMax / 16;
 
     /// <summary>Whether the simulation knows the link; read and written by the tick thread alone.</summary>
     public bool IsUpForSimulation;

@@ -65,7 +65,8 @@ internal sealed class Conversations
         let near = _mesh.Players.Where(speaker => speaker.Bot is not null && speaker != listener &&
             MayHear(listener.Id, speaker.Id, stream) && speaker.Place.DistanceMetres(listener.Place) < stream.Metres)
         let heard = near.Count(speaker =>
-            _heard.TryGetValue((listener.Client, speaker.Id, stream.Number), out var last) && _mesh.Time.Now - last.At < Timeline.Second / 2)
+            _heard.TryGetValue((listener.Client, speaker.Id, stream.Number), out var last) &&
+            _mesh.Time.Now - last.At < Timeline.Second / 2)
         where heard < Math.Min(near.Count(), stream.Nearest)
         select $"{listener.Name} hears {heard} of {near.Count()} speakers on stream {stream.Number}";
 

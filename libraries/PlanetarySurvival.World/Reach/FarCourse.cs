@@ -24,6 +24,9 @@ internal struct FarCourse
     private const double RestTicks = 12 * FadeTicks;
     private const double StepTicks = 18;
 
+    /// <summary>What fades of an error in one step: 1 - exp(-StepTicks / FadeTicks).</summary>
+    private const double FadeShare = 0.486583;
+
     /// <summary>Less than the distance between two bodies on opposite sides of a wall.</summary>
     private const double NearMetres = 0.6;
 
@@ -75,7 +78,9 @@ internal struct FarCourse
         {
             _from = _to;
             _to.Time += StepTicks;
-            _to.Place = RoughWalk.Move(_from.Place, Unhindered(_to.Time) - Unhindered(_from.Time), obstacles);
+            var faded = _error.Way * FadeShare;
+            _error.Way -= faded;
+            _to.Place = RoughWalk.Move(_from.Place, Extrapolated(_to.Time) - Extrapolated(_from.Time) - faded, obstacles);
         }
 
         return moment >= _to.Time ? _to.Place
@@ -106,8 +111,6 @@ internal struct FarCourse
         _place = place;
         Time = time;
     }
-
-    private readonly DoubleVector Unhindered(double time) => Extrapolated(time) + _error.Way * Math.Exp((_error.Time - time) / FadeTicks);
 
     private readonly DoubleVector Extrapolated(double time) => _place + _velocity * Math.Min(time - Time, BeyondTicksMax);
 }

@@ -36,14 +36,16 @@ internal readonly struct FreePose(BodyFrame frame, Obstacles obstacles)
             return tracked;
 
         var fromHead = Towards(head, tracked, HandMarginMetres);
-        return Vector3.Distance(fromHead, tracked) < Vector3.Distance(fromBody, tracked) ? fromHead : fromBody;
+        return Distance(fromHead, tracked) < Distance(fromBody, tracked) ? fromHead : fromBody;
     }
 
     private static bool IsInBody(Vector3 point, float marginMetres) =>
-        Vector3.Distance(CoreNear(point), point) <= PlayerSize.RadiusMetres - marginMetres;
+        Distance(CoreNear(point), point) <= PlayerSize.RadiusMetres - marginMetres;
+
+    private static double Distance(Vector3 one, Vector3 other) => DoubleVector.From(one - other).Length;
 
     private Vector3 Towards(Vector3 from, Vector3 to, float marginMetres) =>
         obstacles.FreeShare(frame.Place(from), frame.Place(to), marginMetres) is < 1 and var share
-            ? Vector3.Lerp(from, to, (float)share)
+            ? (DoubleVector.From(from) + DoubleVector.From(to - from) * share).ToSingle()
             : to;
 }

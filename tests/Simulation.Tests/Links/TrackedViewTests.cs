@@ -1,6 +1,5 @@
 using System.Numerics;
 using PlanetarySurvival.Client;
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Tests.Players;

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;

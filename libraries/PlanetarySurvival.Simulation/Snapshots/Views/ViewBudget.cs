@@ -84,7 +84,8 @@ internal struct ViewBudget()
         Stretch = Math.Clamp(Stretch * (0.5f + 0.5f * wanted / SlotBits), 1, 20);
     }
 
-    private readonly float AllOf(in SnapshotShare share) => Math.Max(PlannedShare * share.Bits - _ownBits, SnapshotBitsMin) / share.Interval;
+    private readonly float AllOf(in SnapshotShare share) =>
+        Math.Max(PlannedShare * share.Bits - _ownBits, SnapshotBitsMin) / share.Interval;
 
     /// <summary>Entities in focus may take 35 % of the bandwidth for 90 Hz, and 60 % for a lower rate.</summary>
     /// <param name="share">What they would take of it at 90 Hz.</param>

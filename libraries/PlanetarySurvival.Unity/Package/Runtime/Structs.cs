@@ -253,7 +253,7 @@ namespace PlanetarySurvival.Engine
         public HttpCall Http;
     }
 
-    /// <summary>A frame of another player's stream that is due to be played. Its size is 0 for a gap, which a decoder should conceal.</summary>
+    /// <summary>A frame of another player's stream that is due to be played. Its size is 0 for a gap.</summary>
     internal unsafe struct StreamFrame
     {
         public ulong Speaker;
