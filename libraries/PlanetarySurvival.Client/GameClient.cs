@@ -93,7 +93,7 @@ public sealed partial class GameClient : IDisposable
         _surroundings = new Surroundings(_components);
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures, _components);
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
-        _spoken = new SpokenStreams(options.Random, Statistics) { Declared = options.Game?.Streams ?? [] };
+        _spoken = new SpokenStreams(options.Random, () => Statistics.StreamFramesDropped++) { Declared = options.Game?.Streams ?? [] };
         _heard = new HeardStreams { Declared = _spoken.Declared };
         _sender = new InputSender(_inputs, _playback, _spoken);
         _meter = new NetworkMeter(_inputs, _sender, _playback);

@@ -4,7 +4,9 @@ using PlanetarySurvival.Game;
 namespace PlanetarySurvival.Client.Streams;
 
 /// <summary>Numbers the player's own frames, and keeps them until they leave with the next inputs.</summary>
-internal sealed class SpokenStreams(Random random, ClientStatistics statistics)
+/// <param name="random">For the first numbers.</param>
+/// <param name="expired">Called for each frame that has waited too long.</param>
+internal sealed class SpokenStreams(Random random, Action expired)
 {
     /// <summary>What a game may send at once after a hitch.</summary>
     private const double BurstSeconds = 0.5;
@@ -69,7 +71,7 @@ internal sealed class SpokenStreams(Random random, ClientStatistics statistics)
 
     private void DropOld(Spoken spoken, double now)
     {
-        for (; spoken.Waiting.TryPeek(out var next) && now - next.At > GameStream.WaitSecondsMax; statistics.StreamFramesDropped++)
+        for (; spoken.Waiting.TryPeek(out var next) && now - next.At > GameStream.WaitSecondsMax; expired())
             spoken.Waiting.Dequeue();
     }
 
