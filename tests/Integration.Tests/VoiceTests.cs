@@ -75,7 +75,8 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
         await speaker.GotoAsync("about:blank");
         await page.GotoAsync("about:blank");
         await mesh.UntilHealthyAgainAsync(server, killed);
-        await mesh.UntilAsync(now => now.Players == 0 && now.Servers.Count(one => one is { State: "ready", Regions: > 0 }) == 3, "all are back");
+        await mesh.UntilAsync(
+            now => now.Players == 0 && now.Servers.Count(one => one is { State: "ready", Regions: > 0 }) == 3, "all are back");
     }
 
     private static async Task<(double[] Left, double[] Right)> ListenAsync(IPage page)
@@ -96,14 +97,15 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
         return heard;
     }
 
-    /// <summary>Puts the speaker to the listener's right, in a quarter of the pole that another server has, and returns that server.</summary>
+    /// <summary>Puts the speaker to the listener's right, in a region of another server, and returns that server.</summary>
     private async Task<string> MoveAcrossBorderAsync(PlayPage speaker, PlayPage listener)
     {
         foreach (var (x, z) in ((int, int)[])[(2, -2), (2, 2), (-2, 2)])
         {
             await mesh.OpsAsync("teleport", Speaker, Spawn.At(x, z).Place.ToString());
             await Wait.UntilAsync(
-                async () => await speaker.FeetAsync() is var feet && Math.Abs(feet[0] - x) + Math.Abs(feet[2] + z) < 1, "the speaker is there");
+                async () => await speaker.FeetAsync() is var feet && Math.Abs(feet[0] - x) + Math.Abs(feet[2] + z) < 1,
+                "the speaker is there");
             await speaker.RestAsync();
             if (await speaker.TextAsync("#server") is var server && server != await listener.TextAsync("#server"))
                 return server;

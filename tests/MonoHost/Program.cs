@@ -6,7 +6,9 @@ using PlanetarySurvival.Engine;
 
 namespace PlanetarySurvival.MonoHost
 {
-    /// <summary>Plays as samples/Cpp does without voice, and prints its lines. First a domain is unloaded three times during play.</summary>
+    /// <summary>
+    /// Plays as samples/Cpp does without voice, and prints its lines. First a domain is unloaded three times during play.
+    /// </summary>
     internal static class Program
     {
         private const string InDomain = "--in-domain";

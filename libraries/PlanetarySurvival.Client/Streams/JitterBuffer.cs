@@ -20,7 +20,10 @@ internal sealed class JitterBuffer(GameStream stream)
     /// <summary>During speech, a shorter delay costs a frame. So the delay shrinks only when it has been too long for this time.</summary>
     private const double ShrinkSeconds = 2;
 
-    /// <summary>A game that has not asked for longer does not get the frames of that time.</summary>
+    /// <summary>The delay counts as too long once it exceeds its target by so many frame periods.</summary>
+    private const double ExcessMax = 1.1;
+
+    /// <summary>A frame that the game has not taken this long after it was due is skipped.</summary>
     private const double OverdueSecondsMax = 0.25;
 
     /// <summary>A number that lies further back is no old frame: the speaker has logged in again, and counts anew.</summary>
@@ -36,7 +39,7 @@ internal sealed class JitterBuffer(GameStream stream)
     private long _arrivals;
     private double _arrivedAt;
     private double _delay;
-    private double _fittedAt;
+    private double _tooLongSince;
     private long _newest;
     private long _played;
     private long _next;
@@ -51,10 +54,10 @@ internal sealed class JitterBuffer(GameStream stream)
     {
         var now = Periods(time.TotalSeconds);
         var number = _newest + (short)(wrapped - (ushort)_newest);
-        var countsAnew = number < _played - Periods(StaleSecondsMax) || number + _delay - now >= FramesKept;
-        if (_arrivals == 0 || (countsAnew && time - HeardAt > RestartAfter))
+        var isOtherLogin = number < _played - Periods(StaleSecondsMax) || number + _delay - now >= FramesKept;
+        if (_arrivals == 0 || (isOtherLogin && time - HeardAt > RestartAfter))
             Restart(number);
-        else if (countsAnew || number <= _played || number <= _newest - FramesKept || Has(number))
+        else if (isOtherLogin || number <= _played || number <= _newest - FramesKept || Has(number))
             return;
 
         HeardAt = time;
@@ -123,11 +126,11 @@ internal sealed class JitterBuffer(GameStream stream)
     private void Adapt(double target, bool isLate, double now)
     {
         var change = IsSilent ? target - _delay
-            : (isLate && target > _delay) || now - _fittedAt > Periods(ShrinkSeconds) ? Math.Ceiling(target - _delay)
+            : (isLate && target > _delay) || now - _tooLongSince > Periods(ShrinkSeconds) ? Math.Ceiling(target - _delay)
             : 0;
         _delay += change;
-        if (_delay - target < 1.1)
-            _fittedAt = now;
+        if (_delay - target < ExcessMax)
+            _tooLongSince = now;
         if (IsSilent || change > 0)
             _next = Math.Max(_played + 1, (long)Math.Floor(now - _delay));
         else

@@ -6,17 +6,17 @@ namespace PlanetarySurvival.Simulation.Speakers;
 /// </summary>
 internal struct QueueWatch()
 {
-    /// <summary>A queue begins and ends where acknowledgements take so many ticks longer than usual.</summary>
+    /// <summary>A queue begins and ends when the newest acknowledged snapshot is so many ticks older than usual.</summary>
     private const int BeginTicks = 9, EndTicks = 2;
 
-    /// <summary>What lasts longer is a longer route, or another sender's queue.</summary>
+    /// <summary>A delay that lasts longer than this comes from a longer route, or another sender's queue.</summary>
     private const uint QueueTicksMax = 2 * ProtocolLimits.TickRate;
 
     /// <summary>The usual age is a minimum that rises by this much with each snapshot.</summary>
-    private const float Rise = 0.005f;
+    private const float UsualAgeRise = 0.005f;
 
-    private float _usual = float.PositiveInfinity;
-    private uint _freeTick;
+    private float _usualAge = float.PositiveInfinity;
+    private uint _lastTickWithoutQueue;
     private bool _hasQueue;
 
     /// <param name="seenTick">Of the newest snapshot that the client has acknowledged; 0 for none.</param>
@@ -24,9 +24,9 @@ internal struct QueueWatch()
     public bool HasQueue(uint seenTick, uint tick)
     {
         var age = seenTick == 0 ? float.PositiveInfinity : tick - seenTick;
-        _usual = tick - _freeTick > QueueTicksMax ? age : Math.Min(age, _usual + Rise);
-        _hasQueue = seenTick != 0 && age > _usual + (_hasQueue ? EndTicks : BeginTicks);
-        _freeTick = _hasQueue ? _freeTick : tick;
+        _usualAge = tick - _lastTickWithoutQueue > QueueTicksMax ? age : Math.Min(age, _usualAge + UsualAgeRise);
+        _hasQueue = seenTick != 0 && age > _usualAge + (_hasQueue ? EndTicks : BeginTicks);
+        _lastTickWithoutQueue = _hasQueue ? _lastTickWithoutQueue : tick;
         return _hasQueue;
     }
 }

@@ -7,7 +7,6 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Entities;
 using PlanetarySurvival.Simulation.Players;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Links;
 using PlanetarySurvival.Simulation.Tests.Rules;
 
@@ -39,7 +38,7 @@ internal sealed class CrowdRig
         _game = game;
         _names = [.. Enumerable.Range(0, servers).Select(index => $"game-server-{index}")];
         _incarnations = [.. Enumerable.Range(1, servers).Select(number => new Guid(number, 0, 0, new byte[8]))];
-        Servers = [.. _names.Select((name, i) => new Simulation(name, _incarnations[i], GameRig.Planet, options, new TerrainOptions(), game))];
+        Servers = [.. _names.Select((name, i) => new Simulation(name, _incarnations[i], GameRig.Planet, options, new(), game))];
         Hosts = [.. Enumerable.Range(0, servers).Select(index => new Host(this, index, stored ?? []))];
         BusyTicks = new long[servers];
         var regions = new (int X, int Z)[] { (1, 1), (-1, 1), (1, -1), (-1, -1) }.Select((corner, i) => new RegionView(

@@ -51,7 +51,8 @@ public sealed class JitterBufferTests
     [InlineData(9_000)]
     [InlineData(40_000)]
     public void A_speaker_who_has_logged_in_again_is_heard_from_its_first_frame(int first) =>
-        Assert.Equal([20_000, first, first + 1], Play([(20_000, 0), (first, 1000), (first + 1, 1020)]).Select(one => one.Number).Except([-1]));
+        Assert.Equal(
+            [20_000, first, first + 1], Play([(20_000, 0), (first, 1000), (first + 1, 1020)]).Select(one => one.Number).Except([-1]));
 
     [Fact]
     public void A_late_frame_of_a_former_login_is_not_played_among_those_of_the_next() =>

@@ -149,7 +149,8 @@ public sealed class StreamTests : IDisposable
         _rig.Servers[0].Tampers = message => message[0] == (byte)MessageKind.InputRun ? [.. message, .. Frame(), .. Frame()] : message;
         _rig.Run(3);
 
-        Assert.InRange(sent - _rig.Servers[0].Simulation.Speakers.Dropped((FrameDrop)reason), 3 * relayedPerSecondMax, 4 * relayedPerSecondMax);
+        var relayed = sent - _rig.Servers[0].Simulation.Speakers.Dropped((FrameDrop)reason);
+        Assert.InRange(relayed, 3 * relayedPerSecondMax, 4 * relayedPerSecondMax);
         Assert.InRange(player.MedianLag(1), 0, 0.1);
 
         byte[] Frame() => [stream, .. BitConverter.GetBytes(sent++), (byte)bytes, .. new byte[bytes]];

@@ -4,7 +4,7 @@ using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;
 
-/// <summary>Lets a player of a <see cref="LinkRig"/> speak and listen, after each of its frames. A stream's frame holds its end time.</summary>
+/// <summary>Lets a player of a <see cref="LinkRig"/> speak and listen. Each frame that it sends holds its own end time.</summary>
 internal sealed class Talker
 {
     private readonly LinkRig _rig;

@@ -18,7 +18,7 @@ internal static class VoiceTrials
     public static Talker Join(LinkRig rig, double x, double z, NetworkConditions? link = null, int seed = 1) =>
         new(rig, rig.Join(GameRig.Beside(x, z), link ?? RoundTrip(40), seed));
 
-    /// <summary>The median seconds from a frame's end to its playing across a border, and the share of the frames that are played.</summary>
+    /// <summary>The median seconds from a frame's end to its playing across a border, and the share of frames played.</summary>
     public static (double Seconds, double Played) Latency(int seed, NetworkConditions link, int seconds)
     {
         using var rig = new LinkRig(Game, servers: 2);
