@@ -23,6 +23,11 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
           const { audio, output } = await import('/voices.js');
           await audio.audioWorklet.addModule('capture.js');
           const ears = output.connect(new ChannelSplitterNode(audio, { numberOfOutputs: 2 }));
+
+          // After the last voice has ended, the browser would give the taps no input at all instead of silence.
+          const silence = new ConstantSourceNode(audio, { offset: 0 });
+          silence.connect(ears);
+          silence.start();
           window.ears = [0, 1].map(ear => {
             const [tap, blocks] = [new AudioWorkletNode(audio, 'capture', { numberOfOutputs: 0 }), []];
             tap.port.onmessage = ({ data }) => blocks.push(Math.hypot(...data));
@@ -71,6 +76,7 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
         await page.Locator("#players p", new() { HasText = Speaker }).GetByText("Block").ClickAsync();
         await Wait.UntilAsync(async () => (await ListenAsync(page)).Right.Max() == 0, "the blocked player is silent");
         await Expect(page.Locator("#voices")).ToBeEmptyAsync();
+        Assert.Equal(0, (await ListenAsync(page)).Right.Max());
 
         await speaker.GotoAsync("about:blank");
         await page.GotoAsync("about:blank");
