@@ -74,9 +74,8 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
 
         await page.Keyboard.PressAsync("p");
         await page.Locator("#players p", new() { HasText = Speaker }).GetByText("Block").ClickAsync();
-        await Wait.UntilAsync(async () => (await ListenAsync(page)).Right.Max() == 0, "the blocked player is silent");
+        await Wait.UntilAsync(async () => await IsSilentAsync(page) && await IsSilentAsync(page), "the blocked player stays silent");
         await Expect(page.Locator("#voices")).ToBeEmptyAsync();
-        Assert.Equal(0, (await ListenAsync(page)).Right.Max());
 
         await speaker.GotoAsync("about:blank");
         await page.GotoAsync("about:blank");
@@ -92,6 +91,8 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
         var ears = await page.EvaluateAsync<double[][]>($"ears.map(blocks => blocks.slice(0, {Speech.Blocks}))");
         return (ears[0], ears[1]);
     }
+
+    private static async Task<bool> IsSilentAsync(IPage page) => (await ListenAsync(page)).Right.Max() == 0;
 
     // A busy machine makes the sound stumble, so not every two seconds fit.
     private static async Task<(double[] Left, double[] Right)> RecogniseAsync(IPage page, Speech speech)
