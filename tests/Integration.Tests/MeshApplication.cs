@@ -138,8 +138,24 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
     public async Task<Mesh> UntilAsync(Func<Mesh, bool> condition, string what, int seconds = 180)
     {
         Mesh? mesh = null;
-        await Wait.UntilAsync(async () => condition(mesh = await MeshAsync()), what, TimeSpan.FromSeconds(seconds));
-        return mesh!;
+        try
+        {
+            await Wait.UntilAsync(async () => condition(mesh = await MeshAsync()), what, TimeSpan.FromSeconds(seconds));
+            return mesh!;
+        }
+        catch (TimeoutException problem)
+        {
+            var (_, servers) = await App.Services.GetRequiredService<CoordinatorCalls>().AskAsync(HttpMethod.Get, "servers", default);
+            throw new TimeoutException($"{problem.Message} The leader's view of the servers: {servers}", problem);
+        }
+    }
+
+    /// <summary>Makes the leader forget the faults of all servers, as <c>ops reopen --all</c> does.</summary>
+    public async Task ReadmitServersAsync()
+    {
+        var coordinators = App.Services.GetRequiredService<CoordinatorCalls>();
+        await Wait.UntilAsync(
+            async () => (await coordinators.AskAsync(HttpMethod.Delete, "isolations", default)).IsAccepted, "a leader readmits the servers");
     }
 
     /// <summary>Waits until nobody plays, every server has regions, and every region is open and has a replica.</summary>

@@ -16,6 +16,8 @@ public abstract class Phase : IAsyncLifetime
             await Application.RestartAsync();
         }
 
+        // Three tests that happen to kill the same server would make the leader exclude it for minutes (rule F7).
+        await Application.ReadmitServersAsync();
         await Application.UntilSettledAsync();
     }
 
