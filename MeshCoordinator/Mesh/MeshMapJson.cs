@@ -27,7 +27,7 @@ internal static class MeshMapJson
 
         json.WriteStartArray("servers");
         foreach (var (_, server) in state.Servers)
-            Write(json, server);
+            Write(json, server, state.Drained.Contains(server.Name));
         json.WriteEndArray();
 
         json.WriteStartArray("regions");
@@ -46,12 +46,13 @@ internal static class MeshMapJson
         _ => throw new InvalidOperationException($"The server state {state} has no JSON name."),
     };
 
-    private static void Write(Utf8JsonWriter json, ServerRecord server)
+    private static void Write(Utf8JsonWriter json, ServerRecord server, bool isDrained)
     {
         json.WriteStartObject();
         json.WriteString("name", server.Name);
         json.WriteString("incarnation", server.Incarnation.Value);
         json.WriteString("state", Word(server.State));
+        json.WriteBoolean("drained", isDrained);
         json.WriteString("game", $"{server.Addresses.GameHost}:{server.Addresses.GamePort}");
         json.WriteString("grpc", server.Addresses.Grpc);
         json.WriteString("http", server.Addresses.Http);

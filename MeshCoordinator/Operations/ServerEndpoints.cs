@@ -13,8 +13,8 @@ internal static class ServerEndpoints
         mesh.MapGet("/servers", List).WithSummary("List the game servers and their load");
         mesh.MapPut("/servers/{server}/drain", (string server, IMeshLog log, CancellationToken cancellation) => DrainAsync(server, true, log, cancellation))
             .WithSummary("Drain a server: migrate its regions away and assign it no new ones")
-            .WithDescription("The server stays drained, even after a restart, until it is undrained.")
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .WithDescription("The server stays drained, even after a restart, until it is undrained. The last ready server is refused.")
+            .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status409Conflict);
         mesh.MapDelete("/servers/{server}/drain", UndrainAsync)
             .WithSummary("Undrain a server and end its exclusion, so that it can own regions again")
             .ProducesProblem(StatusCodes.Status404NotFound);
@@ -39,6 +39,14 @@ internal static class ServerEndpoints
         var state = log.Applied;
         if (!state.Servers.ContainsKey(server) && !state.Drained.Contains(server))
             return Problems.Unknown($"Server '{server}' does not exist. GET /v1/mesh/servers lists the servers.");
+
+        var ready = state.Servers.Values.Where(one => one is { State: ServerState.Ready, Leaving: false } && !state.Drained.Contains(one.Name));
+        if (drained && ready.Select(one => one.Name).SequenceEqual([server]))
+        {
+            return TypedResults.Problem(
+                $"{server} is the last ready server, so its regions have nowhere to go. Start or undrain another server first.",
+                statusCode: StatusCodes.Status409Conflict);
+        }
 
         return await log.ProposeAsync([new MeshCommand.Drain(server, drained)], cancellation) ? TypedResults.NoContent() : Problems.NoLeader();
     }

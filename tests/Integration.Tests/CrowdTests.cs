@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Integration.Tests.Browsers;
@@ -120,8 +121,18 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
     {
         await _mesh.CommandAsync("game-server-0", DrainCommands.Drain);
         await _mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-0") is { State: "draining", Regions: 0 }, "it is empty");
+        await UntilRowAsync(DrainCommands.Undrain, DrainCommands.Drain, isDrained: true);
         await _mesh.CommandAsync("game-server-0", DrainCommands.Undrain);
+        await UntilRowAsync(DrainCommands.Drain, DrainCommands.Undrain, isDrained: false);
         await UntilAllAreReadyAsync();
+
+        var refusal = await _mesh.App.Services.GetRequiredService<CoordinatorCalls>().AskAsync(HttpMethod.Put, "servers/nobody/drain", default);
+        Assert.Equal((false, "Server 'nobody' does not exist. GET /v1/mesh/servers lists the servers."), refusal);
+
+        Task UntilRowAsync(string enabled, string disabled, bool isDrained) => _mesh.App.ResourceNotifications.WaitForResourceAsync(
+            "game-server-0", row => row.Snapshot.Urls.Any(url => url.DisplayProperties.DisplayName == DrainCommands.Drained) == isDrained &&
+                row.Snapshot.Commands.Single(command => command.Name == enabled).State == ResourceCommandState.Enabled &&
+                row.Snapshot.Commands.Single(command => command.Name == disabled).State == ResourceCommandState.Disabled).WaitAsync(Wait.Limit);
     }
 
     /// <summary>Restart is Stop and Start.</summary>

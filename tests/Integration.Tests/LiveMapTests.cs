@@ -1,3 +1,5 @@
+using System.Numerics;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
@@ -35,6 +37,18 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
           window.drawn = calls.join(' ');
           took.push(performance.now() - began);
         });
+        """;
+
+    // Answers the requests for a drain as a deployed gateway would, which wants a key. After these it is down.
+    private const string Refusals = """
+        const [statuses, pass] = [[401, 401, 403, 409], fetch];
+        window.sent = [];
+        window.fetch = async (address, request) => {
+          if (!address.endsWith('/drain')) return pass(address, request);
+          const status = statuses[sent.push(request.headers.Authorization ?? '') - 1];
+          if (!status) throw new TypeError('Failed to fetch');
+          return Response.json({ detail: 'It is the last one.' }, { status });
+        };
         """;
 
     protected override MeshApplication Application => mesh;
@@ -114,11 +128,101 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
 
         await page.GetByRole(AriaRole.Button, new() { Name = "game-server-1" }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Drain game-server-1", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Drain", Exact = true }).ClickAsync();
         await mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-1") is { State: "draining", Regions: 0 }, "it is empty");
         await Expect(page.Locator("#events")).ToContainTextAsync("game-server-1 is draining");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "Undrain game-server-1" }).ClickAsync();
         await mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-1").State == "ready", "it is used again");
+    }
+
+    [Fact]
+    public async Task A_hill_selects_its_own_region_and_a_drain_asks_first_and_explains_each_refusal()
+    {
+        await using var visit = await Visit.OpenAsync(
+            await chromium.GetAsync(), new Uri(mesh.Gateway.BaseAddress!, "/map/map.css"),
+            new() { ViewportSize = new() { Width = 800, Height = 500 } }, Refusals);
+        var page = visit.Page;
+        var live = new TaskCompletionSource<IWebSocketRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await page.RouteWebSocketAsync("**/map/live", live.SetResult);
+        await page.GotoAsync("/map");
+        var socket = await live.Task.WaitAsync(Wait.Limit);
+        await page.WaitForSelectorAsync("html[data-ready]", new() { State = WaitForSelectorState.Attached });
+
+        // The view opens on the only player.
+        var (hill, region) = await FindHillAsync();
+        socket.Send(JsonSerializer.Serialize(new { regions = new[] { new { id = region, owner = "high", backup = "", epoch = 1 } } }));
+        socket.Send(News("ready"));
+        await Expect(page.Locator("#alerts")).ToHaveTextAsync("TicksSlow<i>high</i> is slow.");
+        var (title, answer) = (page.Locator("#chosen h2"), page.Locator("#chosen output"));
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await page.Mouse.ClickAsync(400, 250);
+                return await title.IsVisibleAsync();
+            },
+            "a click on the hill selects a region");
+        await Expect(title).ToHaveTextAsync($"Region {region}");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "high", Exact = true }).ClickAsync();
+        await Expect(title).ToHaveTextAsync("high");
+        await page.Locator("#globe").PressAsync("Enter");
+        await Expect(title).ToHaveTextAsync($"Region {region}");
+
+        // The first Enter asks, and the second cancels.
+        await PressAsync("Tab", "Tab", "Enter", "Enter");
+        Assert.Empty(await page.EvaluateAsync<string[]>("sent"));
+        await PressAsync("Enter", "Tab", "Enter");
+        foreach (var (remark, key) in new[] { ("needs a key", "wrong"), ("does not know that key", "viewer"), ("may not drain", " operator ") })
+        {
+            await Expect(page.Locator("#key[open] p")).ToContainTextAsync(remark);
+            await page.Keyboard.TypeAsync(key);
+            await PressAsync("Enter");
+        }
+
+        await Expect(answer).ToHaveTextAsync("It is the last one.");
+        await PressAsync("Enter", "Tab", "Enter");
+        await Expect(answer).ToContainTextAsync("The gateway did not answer.");
+        Assert.Equal(["", "Bearer wrong", "Bearer viewer", "Bearer operator", "Bearer operator"], await page.EvaluateAsync<string[]>("sent"));
+
+        socket.Send(News("draining"));
+        await Expect(page.Locator("#servers")).ToContainTextAsync("no ready server can take its regions");
+        foreach (var width in (int[])[390, 641, 920])
+        {
+            await page.SetViewportSizeAsync(width, 500);
+            var (header, table) = ((await page.Locator("header").BoundingBoxAsync())!, (await page.Locator("aside").BoundingBoxAsync())!);
+            Assert.True(header.X + header.Width <= table.X || header.Y + header.Height <= table.Y, $"They overlap at {width} px.");
+            await Expect(page.GetByRole(AriaRole.Button, new() { Name = "Undrain high" })).ToBeInViewportAsync(new() { Ratio = 1 });
+        }
+
+        async Task PressAsync(params string[] keys)
+        {
+            foreach (var key in keys)
+                await page.Keyboard.PressAsync(key);
+        }
+
+        string News(string state) => $$"""
+            {"leader":"mesh-coordinator-0","term":1,"players":1,"transfers":0,"disconnects":0,
+             "alerts":[{"name":"TicksSlow","severity":"warning","summary":"<i>high</i> is slow."}],
+             "servers":[{"name":"high","state":"{{state}}","ticksPerSecond":90,"cpu":1,"degraded":[],"players":[1],
+               "places":{{JsonSerializer.Serialize(hill.Select(metres => (int)(10 * metres)))}}}]}
+            """;
+    }
+
+    /// <summary>The highest point of the coarsest tiles that is well inside a region of 500 m, with the mean sphere below that region.</summary>
+    private async Task<(float[] Place, string Region)> FindHillAsync()
+    {
+        const int vertices = 35 * 35, edge = 500;
+        var planet = JsonElement.Parse(await mesh.Gateway.GetStringAsync("/api/v1/planet"));
+        var tiles = await Task.WhenAll(Enumerable.Range(0, 6).Select(face =>
+            mesh.Gateway.GetByteArrayAsync($"/api/v1/planet/tiles/{face}/0/0/0?key={planet.GetProperty("key")}")));
+        var radius = planet.GetProperty("radiusMetres").GetSingle();
+        var hill = tiles.SelectMany(tile => MemoryMarshal.Cast<byte, Vector3>(tile)[..vertices].ToArray())
+            .Where(place => Region(place - new Vector3(30)) == Region(place + new Vector3(30)))
+            .Where(place => Region(place) != Region(Vector3.Normalize(place) * radius)).MaxBy(place => place.Length());
+        return ([hill.X, hill.Y, hill.Z], Region(hill));
+
+        static string Region(Vector3 place) => "2:" + string.Join(',', Enumerable.Range(0, 3).Select(axis => (int)Math.Floor(place[axis] / edge)));
     }
 
     /// <summary>A message of <c>/map/live</c>: players on a spiral over the northern half, which turns.</summary>

@@ -1,7 +1,7 @@
 // The planet with its regions and players. Metres, with the planet's centre at 0, as in the mesh.
 import {
-  BufferAttribute, BufferGeometry, Color, DynamicDrawUsage, LineBasicMaterial, LineSegments, PerspectiveCamera, Points, Quaternion, Scene, ShaderMaterial,
-  Vector3, WebGLRenderer,
+  BufferAttribute, BufferGeometry, Color, DynamicDrawUsage, LineBasicMaterial, LineSegments, PerspectiveCamera, Points, Quaternion,
+  Raycaster, Scene, ShaderMaterial, Vector2, Vector3, WebGLRenderer,
 } from './three.module.js';
 import { Ground } from './ground.js';
 import { Zones } from './zones.js';
@@ -215,7 +215,7 @@ export class Globe {
     });
     canvas.addEventListener('pointerup', event => {
       if (moved < 5)
-        this.#pick(event);
+        this.#pick(2 * event.offsetX / canvas.clientWidth - 1, 1 - 2 * event.offsetY / canvas.clientHeight);
     });
     canvas.addEventListener('wheel', event => {
       event.preventDefault();
@@ -224,7 +224,7 @@ export class Globe {
     canvas.addEventListener('keydown', event => {
       const step = {
         ArrowLeft: () => this.#rotate(40, 0), ArrowRight: () => this.#rotate(-40, 0), ArrowUp: () => this.#rotate(0, 40), ArrowDown: () => this.#rotate(0, -40),
-        '+': () => this.#zoom(0.8), '-': () => this.#zoom(1.25),
+        '+': () => this.#zoom(0.8), '-': () => this.#zoom(1.25), Enter: () => this.#pick(0, 0),
       }[event.key];
       if (step) {
         event.preventDefault();
@@ -233,13 +233,13 @@ export class Globe {
     });
   }
 
-  #pick({ offsetX, offsetY }) {
-    const { clientWidth, clientHeight } = this.canvas;
-    const ray = new Vector3(2 * offsetX / clientWidth - 1, 1 - 2 * offsetY / clientHeight, 0.5).unproject(this.camera).sub(this.camera.position).normalize();
-    const nearest = -ray.dot(this.camera.position);
-    const within = this.planet.radiusMetres ** 2 - (this.camera.position.lengthSq() - nearest ** 2);
-    if (within > 0)
-      this.onPick(this.camera.position.clone().addScaledVector(ray, nearest - Math.sqrt(within)).toArray());
+  // Both run from -1 to 1 over the canvas.
+  #pick(right, up) {
+    const caster = new Raycaster();
+    caster.setFromCamera(new Vector2(right, up), this.camera);
+    const place = this.ground.hit(caster);
+    if (place)
+      this.onPick(place.toArray());
   }
 }
 

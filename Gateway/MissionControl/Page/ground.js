@@ -104,6 +104,14 @@ export class Ground {
     return Math.max(height, this.planet.waterMetres) - this.planet.radiusMetres;
   }
 
+  // Where a ray first meets the ground or the water, as they are drawn.
+  hit(caster) {
+    const land = caster.intersectObjects(this.group.children.filter(mesh => mesh.visible))[0]?.point;
+    const water = caster.ray.intersectSphere(new Sphere(new Vector3(), this.planet.waterMetres), new Vector3());
+    const { origin } = caster.ray;
+    return land && !(water?.distanceTo(origin) < land.distanceTo(origin)) ? land : water;
+  }
+
   // Shows the tiles that are fine enough for this camera, or the next coarser ones until they are there.
   refine(camera) {
     // Light comes from the upper left, as on maps.
@@ -188,7 +196,7 @@ export class Ground {
     geometry.setIndex(this.index);
     geometry.setAttribute('position', new BufferAttribute(places, 3));
     geometry.setAttribute('colour', new BufferAttribute(colours, 3));
-    geometry.boundingSphere = new Sphere().setFromPoints(corners(places));
+    geometry.boundingSphere = new Sphere().setFromPoints([...surface(places)]);
     tile.mesh = new Mesh(geometry, this.material);
     tile.mesh.visible = false;
     tile.middle = geometry.boundingSphere.center.clone().normalize();
@@ -212,10 +220,12 @@ export class Ground {
   }
 }
 
-function corners(places) {
-  const last = VERTICES - 2;
-  const middle = VERTICES >> 1;
-  return [[1, 1], [1, last], [last, 1], [last, last], [middle, middle]].map(([row, column]) => new Vector3().fromArray(places, 3 * (row * VERTICES + column)));
+// A tile's vertices without its skirt.
+function* surface(places) {
+  for (let row = 1; row < VERTICES - 1; row++) {
+    for (let column = 1; column < VERTICES - 1; column++)
+      yield new Vector3().fromArray(places, 3 * (row * VERTICES + column));
+  }
 }
 
 function* squares() {

@@ -71,7 +71,7 @@ async function showGlobe() {
     return;
   }
 
-  globe.onPick = place => panel.pick(place, regions);
+  globe.onPick = place => panel.pick(place);
   globe.showRegions(regions, []);
   if (mesh)
     globe.showPlayers(mesh.servers);
@@ -82,7 +82,7 @@ async function showGlobe() {
 }
 
 document.addEventListener('keydown', event => {
-  if (event.ctrlKey || event.altKey || event.metaKey || event.target.tagName === 'INPUT')
+  if (event.ctrlKey || event.altKey || event.metaKey || event.target.closest('dialog'))
     return;
   const button = { p: 'to-players', h: 'heat', Home: 'to-planet' }[event.key];
   if (button)

@@ -1,5 +1,6 @@
 // The numbers beside the globe, and what can be done with a server.
 import { colourOf } from './colours.js';
+import { drain } from './drain.js';
 
 const TICKS_RIGHT = 88;
 const EDGE_METRES = 2000;
@@ -9,7 +10,7 @@ export class Panel {
   #rows = new Map();
   #chosen = null;
   #region = null;
-  #key = null;
+  #regions = [];
   #mesh = null;
   #closedShown = '[]';
 
@@ -19,6 +20,7 @@ export class Panel {
 
   show(mesh, regions) {
     this.#mesh = mesh;
+    this.#regions = regions;
     for (const name of ['players', 'term', 'transfers', 'disconnects'])
       element(name).textContent = mesh[name].toLocaleString('en');
     element('regions').textContent = regions.length.toLocaleString('en');
@@ -38,24 +40,23 @@ export class Panel {
 
     for (const server of mesh.servers)
       this.#showServer(server, owned.get(server.name)?.length ?? 0);
-    this.#showChosen(regions);
+    this.#showChosen();
   }
 
   // Somebody clicked on a place of the planet.
-  pick(place, regions) {
-    this.#region = regions.find(({ id }) => {
+  pick(place) {
+    const region = this.#regions.find(({ id }) => {
       const [level, ...lowest] = id.split(/[:,]/).map(Number);
       return place.every((metres, axis) => Math.floor(metres / (EDGE_METRES >> level)) === lowest[axis]);
-    })?.id;
-    const owner = regions.find(region => region.id === this.#region)?.owner;
-    this.#choose(owner || null);
+    });
+    this.#choose(null, region?.id);
   }
 
-  #choose(name) {
-    this.#chosen = name;
-    element('chosen').hidden = name === null;
-    for (const [server, row] of this.#rows)
-      row.classList.toggle('chosen', server === name);
+  #choose(server, region) {
+    this.#chosen = server;
+    this.#region = region;
+    element('chosen').querySelector('output').value = '';
+    this.#showChosen();
   }
 
   #showServer({ name, state, players, ticksPerSecond, cpu, degraded }, regions) {
@@ -66,10 +67,7 @@ export class Panel {
       const button = row.querySelector('button');
       button.textContent = name;
       button.style.setProperty('--colour', colourOf(name));
-      button.onclick = () => {
-        this.#region = null;
-        this.#choose(name === this.#chosen ? null : name);
-      };
+      button.onclick = () => this.#choose(name === this.#chosen && !this.#region ? null : name);
       this.#rows.set(name, row);
     }
 
@@ -80,7 +78,9 @@ export class Panel {
 
     // A server without regions has no part in the mesh, and that is fine.
     const missing = degraded.filter(part => part !== 'mesh' || regions > 0);
-    row.querySelector('small').textContent = [...state === 'ready' ? [] : [state], ...missing.map(part => `${part} degraded`)].join(', ');
+    const isStuck = state === 'draining' && regions > 0 && !this.#mesh.servers.some(server => server.state === 'ready');
+    const remark = isStuck ? 'draining, but no ready server can take its regions' : state;
+    row.querySelector('small').textContent = [...state === 'ready' ? [] : [remark], ...missing.map(part => `${part} degraded`)].join(', ');
   }
 
   #showAlerts(alerts) {
@@ -115,46 +115,32 @@ export class Panel {
     }));
   }
 
-  #showChosen(regions) {
-    const server = this.#mesh.servers.find(({ name }) => name === this.#chosen);
+  // A selected region takes the selection along to its next owner.
+  #showChosen() {
+    const region = this.#regions.find(({ id }) => id === this.#region);
+    this.#chosen = region?.owner ?? this.#chosen;
+    const server = this.#mesh?.servers.find(({ name }) => name === this.#chosen);
+    element('chosen').hidden = !server;
+    for (const [name, row] of this.#rows)
+      row.classList.toggle('chosen', name === this.#chosen);
     if (!server)
       return;
 
     const [title, text, button] = element('chosen').children;
-    const region = regions.find(({ id }) => id === this.#region);
-    const backups = Map.groupBy(regions.filter(({ owner }) => owner === server.name), ({ backup }) => backup || 'no server');
+    const backups = Map.groupBy(this.#regions.filter(({ owner }) => owner === server.name), ({ backup }) => backup || 'no server');
     const isClosed = this.#mesh.closed?.some(({ id }) => id === region?.id);
     title.textContent = region ? `Region ${region.id}${isClosed ? ' (closed)' : ''}` : server.name;
     text.textContent = region
       ? `Owner ${region.owner}, replica ${region.backup || 'none'}, epoch ${region.epoch}`
       : [...backups].map(([backup, { length }]) => `${length} ${length === 1 ? 'region' : 'regions'} replicated to ${backup}`).join('\n') || 'no regions';
     button.textContent = server.state === 'draining' ? `Undrain ${server.name}` : `Drain ${server.name}`;
+    button.hidden = server.state !== 'ready' && server.state !== 'draining';
   }
 
   async #drain() {
-    const server = this.#mesh.servers.find(({ name }) => name === this.#chosen);
-    const method = server.state === 'draining' ? 'DELETE' : 'PUT';
-    const send = () => fetch(`/coordinator/v1/mesh/servers/${server.name}/drain`, {
-      method, credentials: 'omit', headers: this.#key ? { Authorization: `Bearer ${this.#key}` } : {},
-    });
-
-    let answer = await send();
-    while ((answer.status === 401 || answer.status === 403) && await this.#askForKey())
-      answer = await send();
-    if (!answer.ok && answer.status !== 401 && answer.status !== 403)
-      alert((await answer.json().catch(() => null))?.detail ?? `The gateway returned HTTP ${answer.status}.`);
-  }
-
-  // Only kept as long as the page is open.
-  #askForKey() {
-    const dialog = element('key');
-    const field = dialog.querySelector('input');
-    field.value = '';
-    dialog.returnValue = '';
-    dialog.showModal();
-    return new Promise(resolve => dialog.addEventListener('close', () => {
-      this.#key = dialog.returnValue === 'use' ? field.value : null;
-      resolve(this.#key !== null);
-    }, { once: true }));
+    const { name, state } = this.#mesh.servers.find(server => server.name === this.#chosen);
+    const answer = element('chosen').querySelector('output');
+    answer.value = '';
+    answer.value = await drain(name, state !== 'draining');
   }
 }

@@ -1,4 +1,6 @@
+using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Mime;
 
 namespace PlanetarySurvival.Hosting.Watching;
 
@@ -7,7 +9,7 @@ internal sealed class CoordinatorCalls(IReadOnlyList<EndpointReference> coordina
 {
     private static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(10) };
 
-    /// <summary>The body of the first reply that succeeds, or else what each coordinator said.</summary>
+    /// <summary>The body of the first reply that succeeds, or else the reason for the refusal.</summary>
     public async Task<(bool IsAccepted, string Text)> AskAsync(HttpMethod method, string path, CancellationToken cancellation)
     {
         var refusals = new List<string>();
@@ -18,11 +20,16 @@ internal sealed class CoordinatorCalls(IReadOnlyList<EndpointReference> coordina
             try
             {
                 using var answer = await Http.SendAsync(request, cancellation);
-                var body = await answer.Content.ReadAsStringAsync(cancellation);
                 if (answer.IsSuccessStatusCode)
-                    return (true, body);
+                    return (true, await answer.Content.ReadAsStringAsync(cancellation));
 
-                refusals.Add($"{coordinator.Resource.Name}: {(int)answer.StatusCode} {body}");
+                var problem = answer.Content.Headers.ContentType?.MediaType == MediaTypeNames.Application.ProblemJson
+                    ? await answer.Content.ReadFromJsonAsync<Problem>(cancellation)
+                    : null;
+                if (problem?.Detail is { } detail && answer.StatusCode < HttpStatusCode.InternalServerError)
+                    return (false, detail);
+
+                refusals.Add($"{coordinator.Resource.Name}: {problem?.Detail ?? answer.ReasonPhrase}");
             }
             catch (Exception problem) when (
                 problem is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
@@ -31,6 +38,8 @@ internal sealed class CoordinatorCalls(IReadOnlyList<EndpointReference> coordina
             }
         }
 
-        return (false, string.Join("; ", refusals));
+        return (false, $"No coordinator accepted the request. {string.Join("; ", refusals)}");
     }
+
+    private sealed record Problem(string? Detail);
 }

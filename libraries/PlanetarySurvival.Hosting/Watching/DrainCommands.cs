@@ -1,26 +1,74 @@
+using System.Text.Json;
+using Microsoft.Extensions.Hosting;
+
 namespace PlanetarySurvival.Hosting.Watching;
 
-/// <summary>What <c>ops drain</c> and <c>ops undrain</c> do, as commands of a game server in the dashboard.</summary>
-internal sealed class DrainCommands(CoordinatorCalls coordinators)
+/// <summary>Drain and Undrain in the dashboard. A server's row follows the coordinators' map, so it also shows a drain by <c>ops</c>.</summary>
+internal sealed class DrainCommands(CoordinatorCalls coordinators, List<ProjectResource> servers, ResourceNotificationService notifications)
+    : BackgroundService
 {
     public const string Drain = "drain";
     public const string Undrain = "undrain";
 
-    public void AddTo(IResourceBuilder<ProjectResource> server) => server
-        .WithCommand(Drain, "Drain", context => AskAsync(HttpMethod.Put, server.Resource.Name, context.CancellationToken), new CommandOptions
+    /// <summary>The link in the row of a drained server. Its state must stay "Running", which Aspire and the watcher act on.</summary>
+    public const string Drained = "Drained";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    public static void AddTo(IResourceBuilder<ProjectResource> server, CoordinatorCalls coordinators)
+    {
+        var name = server.Resource.Name;
+        server.WithCommand(Drain, "Drain", context => AskAsync(HttpMethod.Put, context), new CommandOptions
         {
             Description = "Moves all regions and players to other servers. The server stays empty, also after a restart, until Undrain.",
+            ConfirmationMessage = $"Drain {name}? Its regions and players move to other servers, and it stays empty until Undrain.",
             IconName = "ArrowExit",
-            UpdateState = KillCommand.WhileRunning,
-        })
-        .WithCommand(Undrain, "Undrain", context => AskAsync(HttpMethod.Delete, server.Resource.Name, context.CancellationToken), new CommandOptions
+            UpdateState = context => IsDrained(context.ResourceSnapshot) ? ResourceCommandState.Disabled : KillCommand.WhileRunning(context),
+        });
+        server.WithCommand(Undrain, "Undrain", context => AskAsync(HttpMethod.Delete, context), new CommandOptions
         {
             Description = "Lets a drained server own regions again.",
             IconName = "ArrowEnter",
+            UpdateState = context => IsDrained(context.ResourceSnapshot) ? KillCommand.WhileRunning(context) : ResourceCommandState.Disabled,
         });
 
-    private async Task<ExecuteCommandResult> AskAsync(HttpMethod method, string server, CancellationToken cancellationToken) =>
-        await coordinators.AskAsync(method, $"servers/{server}/drain", cancellationToken) is (false, var refusals)
-            ? CommandResults.Failure($"No coordinator accepted the request. {refusals}")
-            : CommandResults.Success();
+        async Task<ExecuteCommandResult> AskAsync(HttpMethod method, ExecuteCommandContext context) =>
+            await coordinators.AskAsync(method, $"servers/{name}/drain", context.CancellationToken) is (false, var refusal)
+                ? CommandResults.Failure(refusal)
+                : CommandResults.Success();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(Interval);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            // The dashboard shows coordinators that do not answer in their own rows.
+            if (await coordinators.AskAsync(HttpMethod.Get, "map", stoppingToken) is not (true, ['{', ..] text))
+                continue;
+
+            var drained = JsonSerializer.Deserialize<Map>(text, JsonSerializerOptions.Web)!.Servers.Where(server => server.Drained).ToList();
+            foreach (var server in servers)
+                await ShowAsync(server, drained.Exists(one => one.Name == server.Name));
+        }
+    }
+
+    private static bool IsDrained(CustomResourceSnapshot server) => server.Urls.Any(url => url.Name == Drained);
+
+    private async Task ShowAsync(ProjectResource server, bool isDrained)
+    {
+        if (!notifications.TryGetCurrentState(server.Name, out var state) || IsDrained(state.Snapshot) == isDrained)
+            return;
+
+        var link = new UrlSnapshot(Drained, $"{server.GetEndpoint("http").Url}/v1/server", IsInternal: false)
+        {
+            DisplayProperties = new(Drained, SortOrder: 1),
+        };
+        await notifications.PublishUpdateAsync(
+            server, now => now with { Urls = isDrained ? now.Urls.Add(link) : now.Urls.RemoveAll(url => url.Name == Drained) });
+    }
+
+    private sealed record Map(IReadOnlyList<Server> Servers);
+
+    private sealed record Server(string Name, bool Drained);
 }

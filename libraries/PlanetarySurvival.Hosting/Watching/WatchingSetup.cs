@@ -21,11 +21,12 @@ internal static class WatchingSetup
 
         var calls = new CoordinatorCalls([.. coordinators.Select(c => c.GetEndpoint("http"))], meshSecret.Resource);
         builder.Services.AddSingleton(calls);
+        builder.Services.AddEarlyService(services =>
+            ActivatorUtilities.CreateInstance<DrainCommands>(services, calls, gameServers.Select(server => server.Resource).ToList()));
 
         // Aspire evaluates the environment anew for each start.
-        var drain = new DrainCommands(calls);
         foreach (var server in gameServers)
-            drain.AddTo(server.WithEnvironment(Incarnations.Variable, () => Guid.NewGuid().ToString()));
+            DrainCommands.AddTo(server.WithEnvironment(Incarnations.Variable, () => Guid.NewGuid().ToString()), calls);
         foreach (var server in gameServers)
             server.WithEnvironment("Mesh__TrailFolder", Incarnations.TrailFolder).WithKill();
     }

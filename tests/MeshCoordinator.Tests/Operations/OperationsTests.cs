@@ -32,6 +32,10 @@ public sealed class OperationsTests
                 owners.GetArrayLength() >= 2 && owners[owners.GetArrayLength() - 1].GetProperty("owner").GetString() == "game-server-1",
             "both owners are noted");
 
+        Assert.Equal(HttpStatusCode.NoContent, (await http.PutAsync($"{follower}/servers/game-server-2/drain", null)).StatusCode);
+        await AssertProblemAsync(
+            HttpStatusCode.Conflict, "game-server-0 is the last ready server", await http.PutAsync($"{follower}/servers/game-server-0/drain", null));
+
         Assert.Equal(HttpStatusCode.NoContent, (await http.DeleteAsync($"{follower}/servers/game-server-1/drain")).StatusCode);
         await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") > 0, "it has regions again");
         await Task.WhenAll(servers.Select(server => server.KillAsync()));
