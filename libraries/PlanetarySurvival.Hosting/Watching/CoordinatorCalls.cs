@@ -13,7 +13,9 @@ internal sealed class CoordinatorCalls(IReadOnlyList<EndpointReference> coordina
     public async Task<(bool IsAccepted, string Text)> AskAsync(HttpMethod method, string path, CancellationToken cancellation)
     {
         var refusals = new List<string>();
-        foreach (var coordinator in coordinators.Where(endpoint => endpoint.IsAllocated))
+
+        // IsAllocated would keep its first answer for good.
+        foreach (var coordinator in coordinators.Where(endpoint => endpoint.EndpointAnnotation.AllocatedEndpoint is not null))
         {
             using var request = new HttpRequestMessage(method, $"http://127.0.0.1:{coordinator.Port}/v1/mesh/{path}");
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", await meshSecret.GetValueAsync(cancellation));
