@@ -53,7 +53,7 @@ internal sealed record Cost(Growth Growth, string? Count = null, string? Remedy 
             parameter.Name == Count);
 }
 
-/// <summary>Classifies the calls that leave a game's assembly. docs/handlers.md summarises the table.</summary>
+/// <summary>Classifies the calls that leave a game's assembly. docs/game-api.md summarises the table.</summary>
 /// <param name="module">The game's assembly.</param>
 /// <param name="trusted">Namespaces and types whose unbounded calls the game vouches for.</param>
 internal sealed class LibraryCalls(ModuleDefinition module, string[] trusted)

@@ -176,7 +176,7 @@ public sealed partial class TemplateTests : IDisposable
 
     private async Task AddRulesAsync()
     {
-        FollowGuide((await File.ReadAllTextAsync(SourceRoot.Find("docs", "game.md"))).Split("## The model")[0]);
+        FollowGuide(await File.ReadAllTextAsync(SourceRoot.Find("docs", "game.md")));
         var file = Path.Combine(Game, "Rules", "Pasture.cs");
         var pasture = (await File.ReadAllTextAsync(file)).Replace("Weather.Define(game);", "Weather.Define(game); Shouting.Define(game);");
         await File.WriteAllTextAsync(file, pasture + Shouting);
