@@ -1369,7 +1369,7 @@ data:
         },
         {
           "id": 5, "type": "timeseries", "title": "Packets dropped", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "By reason. docs/troubleshooting.md explains the main ones.",
+          "description": "By reason. docs/runbook.md#troubleshooting explains the main ones.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "pps" }, "overrides": [] },
           "targets": [
