@@ -18,7 +18,8 @@ internal sealed record CapacityPlan(
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
     // Estimates for 2.0 GHz Xeon cores; faster ones need less. They are the baseline's 0.84 cores in "capacity 100 3 survival" and its
-    // 113,000 relayed datagrams a second on such cores, scaled by the ratios in docs/benchmarks.md.
+    // 113,000 relayed datagrams a second on such cores, scaled by the measured ratios to it: 0.84 for the cores, and
+    // 0.72 for the CPU time of a relayed datagram.
     private const double CoresPerServer = 0.1;
     private const double CoresPerPlayer = 0.0041;
     private const double RelayCoresPerPlayer = (90 + SnapshotsPerSecond) / 155_000.0;
