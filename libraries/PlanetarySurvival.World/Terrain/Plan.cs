@@ -30,11 +30,11 @@ internal sealed class Plan
 
     public ReadOnlySpan<Instruction> Instructions(bool isFirstOnly = false) => _instructions.AsSpan(0, isFirstOnly ? _firstCount : _count);
 
-    /// <summary>Makes room for any plan of a tape.</summary>
+    /// <summary>Makes room for any plan of a tape, and keeps the present one, which may be of another tape.</summary>
     public void Reserve(Tape tape)
     {
         if (_instructions.Length < tape.Steps.Length)
-            _instructions = new Instruction[tape.Steps.Length];
+            Array.Resize(ref _instructions, tape.Steps.Length);
     }
 
     /// <summary>Plans two outputs, which may be the same.</summary>

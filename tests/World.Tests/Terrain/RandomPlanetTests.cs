@@ -104,6 +104,20 @@ public class RandomPlanetTests
         }
     });
 
+    [Fact]
+    public void A_plan_outlasts_a_look_at_a_planet_with_more_formulas()
+    {
+        var (small, large) = (new PlanetBuilder(8000), new PlanetBuilder(8000));
+        large.Height += Formula.Noise(100, metres: 50);
+        var (first, second) = (new Planet(1, small).Voxels.Tape, new Planet(1, large).Voxels.Tape);
+        var probe = new VoxelProbe();
+        var height = probe.ValueOf(first, Output.Height, 5000, 9000, 0);
+
+        probe.MaterialOf(second, 0, 10_240, 0);
+
+        Assert.Equal(height, probe.ValueOf(first, Output.Height, 5000, 9000, 0));
+    }
+
     // Each planet goes through its bytes, as it does for a client.
     private static void ForRandomPlanets(int count, Action<Planet, Random> check) => Gen.Int.Sample(
         seed =>
