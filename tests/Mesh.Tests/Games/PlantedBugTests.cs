@@ -24,6 +24,7 @@ public sealed class PlantedBugTests
     [InlineData(Bug.HasNoRefund, @"Add game.OnUndelivered<Wool>")]
     [InlineData(Bug.RefundsNothing, "not true that wool adds up")]
     [InlineData(Bug.CapturesCounter, "The captured variable shorn in PlantedBugTests holds state outside components")]
+    [Trait("Tier", "2")]
     public void A_strict_game_fails_within_its_first_seeds(Bug bug, string message) => Assert.Matches(
         $"(?s){message}", Assert.Throws<SimulationException>(() => FirstSeeds(bug).Count()).Message);
 

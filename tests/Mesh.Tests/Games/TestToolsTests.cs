@@ -12,6 +12,7 @@ public sealed class TestToolsTests
     private const long Week = 7 * 86_400_000L;
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Skipped_time_fires_a_timer_of_a_week() => MeshSimulator.For<Tools>()
         .WithBot(2, Yard, bot => Act(bot, _ => bot.Perform(new Wait())))
         .SkippingTime(TimeSpan.FromDays(8), after: TimeSpan.FromSeconds(6))
@@ -19,6 +20,7 @@ public sealed class TestToolsTests
         .Run(seeds: 3);
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Only_a_friend_has_access() => MeshSimulator.For<Tools>()
         .WithBot(2, Yard, _ => default).WithStructure("storage", 2, Yard + 3)
         .WithBot(-2, Yard, Visit).WithBot(4, Yard, Visit)

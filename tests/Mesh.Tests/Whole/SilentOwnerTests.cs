@@ -8,6 +8,7 @@ public sealed class SilentOwnerTests
     private const long Second = Timeline.Second;
 
     [Fact]
+    [Trait("Tier", "2")]
     public void It_keeps_its_regions_if_the_database_failed_first() => Run(failoversBeforeOutage: 0);
 
     [Fact]

@@ -15,6 +15,7 @@ public sealed class VanishedMachineTests
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(5)]
+    [Trait("Tier", "2")]
     public void A_leader_that_replaces_one_lost_with_the_server_waits_for_that_servers_own_lease(int seed)
     {
         var mesh = new WholeMesh(seed);
@@ -67,6 +68,7 @@ public sealed class VanishedMachineTests
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
+    [Trait("Tier", "2")]
     public void If_the_leader_vanishes_too_the_replica_plays_on_soon_after_the_election(int seed) =>
         Assert.InRange(Pause(seed, (mesh, owner) =>
         {
@@ -81,6 +83,7 @@ public sealed class VanishedMachineTests
     [InlineData(700)]
     [InlineData(850)]
     [InlineData(1000)]
+    [Trait("Tier", "2")]
     public void Every_server_finds_the_next_leader_soon_after_a_late_election(int electedAfter)
     {
         var mesh = new WholeMesh(2);

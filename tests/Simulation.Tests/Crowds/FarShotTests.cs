@@ -27,6 +27,7 @@ public sealed class FarShotTests
     [InlineData(true, 0, 0f, 30, 30)]
     [InlineData(false, 10, 0f, 28, 30)]
     [InlineData(false, 0, 0.7f, 0, 0)]
+    [Trait("Tier", "2")]
     public void Shots_at_a_walker_who_turns_hit_where_it_is_shown(bool isAcrossBorder, int loss, float aside, int least, int most)
     {
         using var rig = new LinkRig(Game, servers: 2);
@@ -61,6 +62,7 @@ public sealed class FarShotTests
     [InlineData(0)]
     [InlineData(0.2)]
     [InlineData(0.4)]
+    [Trait("Tier", "2")]
     public void Shots_hit_while_a_runner_changes_tiers(double later)
     {
         using var rig = new LinkRig(Game);
@@ -91,6 +93,7 @@ public sealed class FarShotTests
     [InlineData(0)]
     [InlineData(0.2)]
     [InlineData(0.4)]
+    [Trait("Tier", "2")]
     public void A_runner_is_not_shown_beyond_the_wall_that_stops_it(double later)
     {
         using var rig = new LinkRig(Game, stored: [GameRig.Built(Game, "habitat", 5, GameRig.Beside(8, 5), owner: 9)]);

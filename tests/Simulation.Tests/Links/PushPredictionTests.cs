@@ -89,6 +89,7 @@ public sealed class PushPredictionTests
 
     [Theory]
     [MemberData(nameof(Links))]
+    [Trait("Tier", "2")]
     public void A_push_is_applied_once_while_the_player_changes_servers(int roundTrip, int loss)
     {
         using var rig = new LinkRig(Game(), servers: 2);

@@ -53,6 +53,7 @@ public class ShownStructuresTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Four_full_regions_are_shown_at_their_corner()
     {
         EntityRecord[] stored =
@@ -66,6 +67,7 @@ public class ShownStructuresTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Crossing_a_border_neither_hides_a_structure_nor_sends_it_again()
     {
         using var rig = new LinkRig(Game, servers: 2, [.. Town(400, 3, 45), .. Town(400, -50, 45, 1000), Built("door", 2000, -5, 30)]);

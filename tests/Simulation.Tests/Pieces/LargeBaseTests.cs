@@ -13,6 +13,7 @@ namespace PlanetarySurvival.Simulation.Tests.Pieces;
 public sealed class LargeBaseTests
 {
     [Fact]
+    [Trait("Tier", "2")]
     public void A_base_beyond_a_border_is_shown_whole_from_100_m_on_a_narrow_link_and_so_is_its_end()
     {
         using var rig = new LinkRig(new GameDefinition(new InlineGame(game => game.Content(Town.Content))), servers: 2);
@@ -50,6 +51,7 @@ public sealed class LargeBaseTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void An_order_reaches_each_of_thousands_of_pieces_once_and_walking_among_them_allocates_nothing()
     {
         var grid = Town.GridAt(GameRig.Planet, 10, 10);

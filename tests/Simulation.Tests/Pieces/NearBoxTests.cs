@@ -10,6 +10,7 @@ public sealed class NearBoxTests
     [InlineData(0.8f)]
     [InlineData(0.9f)]
     [InlineData(1.5f)]
+    [Trait("Tier", "2")]
     public void A_step_in_a_house_is_given_every_box_near_the_body_and_few_others(float metres)
     {
         var (grid, field, random) = (Town.GridAt(GameRig.Planet, 3000, -2000), new VoxelField(GameRig.Planet), new Random(1));

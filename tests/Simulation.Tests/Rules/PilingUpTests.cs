@@ -151,6 +151,7 @@ public sealed class PilingUpTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_player_sees_all_that_is_near_however_much_lies_elsewhere()
     {
         var far = Enumerable.Range(0, 8000).Select(i => GameRig.Beside(Spread(i % 100), Spread(i / 100)));

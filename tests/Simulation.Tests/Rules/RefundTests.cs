@@ -35,6 +35,7 @@ public sealed class RefundTests
 
     [Theory]
     [MemberData(nameof(Cases))]
+    [Trait("Tier", "2")]
     public void A_refund_reaches_the_sender(Party from, Party to, Way way)
     {
         var game = Define(from, to, way);

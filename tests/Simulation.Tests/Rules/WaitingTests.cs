@@ -154,6 +154,7 @@ public sealed class WaitingTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_fuse_is_on_time_where_7500_parcels_wait_and_each_reaches_its_player()
     {
         var game = Define(c => c.Post(Bell, new Ring(), at: c.Now + 3000));

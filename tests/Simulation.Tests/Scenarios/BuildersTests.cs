@@ -91,6 +91,7 @@ public class BuildersTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_storage_that_is_struck_often_enough_falls_apart_into_all_that_it_was()
     {
         var mesh = new Scenario(servers: 1, seed: 49);

@@ -31,6 +31,7 @@ public class CraftersTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Random_trouble_neither_undoes_nor_repeats_what_was_made()
     {
         foreach (var seed in Sweep.Seeds(0, 15))

@@ -14,6 +14,7 @@ public class ListedStructuresTests
     [InlineData("the owner dies", false)]
     [InlineData("it moves", true)]
     [InlineData("it moves", false)]
+    [Trait("Tier", "2")]
     public void No_structure_flickers_or_is_sent_again(string what, bool isPlayersRegion)
     {
         var (mesh, player, town) = Settle();

@@ -83,6 +83,7 @@ public class OwnershipTests
     [Theory]
     [InlineData(15)]
     [InlineData(75)]
+    [Trait("Tier", "2")]
     public void A_machine_gets_power_from_another_players_pole_only_as_a_friend(int secondsAsStranger)
     {
         var mesh = new Scenario(servers: 1, seed: 64);
@@ -158,6 +159,7 @@ public class OwnershipTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Operators_learn_who_built_emptied_and_destroyed_a_structure()
     {
         var mesh = new Scenario(servers: 1, seed: 68);

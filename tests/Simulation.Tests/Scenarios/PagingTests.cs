@@ -84,6 +84,7 @@ public class PagingTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Random_evictions_and_faults_lose_no_edit_and_leave_no_stale_copy()
     {
         foreach (var seed in Sweep.Seeds(100, 8))

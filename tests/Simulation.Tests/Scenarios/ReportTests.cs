@@ -46,6 +46,7 @@ public class ReportTests
     [InlineData(true, false)]
     [InlineData(false, true)]
     [InlineData(false, false)]
+    [Trait("Tier", "2")]
     public void The_lines_follow_the_reporter_from_server_to_server_and_each_is_kept_once(bool walks, bool isNumbered)
     {
         if (isNumbered)

@@ -36,6 +36,7 @@ public class SharesTests
     [InlineData("the owner dies")]
     [InlineData("all die")]
     [InlineData("it is divided")]
+    [Trait("Tier", "2")]
     public void A_player_whose_share_of_item_drops_is_used_up_hinders_nobody(string what)
     {
         var mesh = new Scenario(servers: 3, seed: 72, hasDisks: true);

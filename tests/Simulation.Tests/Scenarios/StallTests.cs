@@ -10,6 +10,7 @@ public class StallTests
     [Theory]
     [InlineData(2.6)]
     [InlineData(5)]
+    [Trait("Tier", "2")]
     public void A_player_whose_transfer_is_held_up_on_the_link_catches_up_without_a_violation(double seconds)
     {
         var mesh = new Scenario(servers: 3, seed: 11);

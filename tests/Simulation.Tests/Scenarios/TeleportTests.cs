@@ -108,6 +108,7 @@ public class TeleportTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_teleport_is_not_repeated_after_a_long_database_outage_in_which_the_player_has_reached_a_third_server()
     {
         var mesh = new Scenario(servers: 3, seed: 96, hasDisks: true);
@@ -135,6 +136,7 @@ public class TeleportTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Tier", "2")]
     public void A_teleport_is_completed_whenever_its_source_or_target_dies(bool sourceDies)
     {
         foreach (var tick in Sweep.Ticks(65))

@@ -23,6 +23,7 @@ public class CubeSamplerTests
         select new Place(seed, radius, new WorldPosition(x, y, z), level, depthMetres);
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_cube_has_the_densities_and_crossings_of_single_voxels() => Places.Sample(AssertCube, iter: Soak.Or(30, 2000));
 
     [Theory]
