@@ -71,6 +71,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
 
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    [Trait("Run", "Soak")]
     public async Task A_mesh_without_backups_is_upgraded_on_a_bad_day_and_goes_back_only_after_another_stop(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);

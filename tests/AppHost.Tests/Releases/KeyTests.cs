@@ -126,6 +126,7 @@ public sealed class KeyTests(HelmCluster cluster)
 
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    [Trait("Run", "Soak")]
     public async Task A_release_of_1_2_keeps_its_keys_although_its_revisions_have_older_ones(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -171,6 +172,7 @@ public sealed class KeyTests(HelmCluster cluster)
     /// <summary>As after "kubectl replace", or where Terraform manages the namespace.</summary>
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    [Trait("Run", "Soak")]
     public async Task Secrets_and_namespaces_of_1_2_are_not_deleted_when_they_have_lost_their_annotations(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);

@@ -14,6 +14,7 @@ public sealed class LaterTests(HelmCluster cluster)
 {
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    [Trait("Run", "Soak")]
     public async Task An_upgrade_waits_only_for_a_backup_that_can_work_before_it(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -48,6 +49,7 @@ public sealed class LaterTests(HelmCluster cluster)
 
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    [Trait("Run", "Soak")]
     public async Task External_Secrets_takes_over_only_the_same_keys_and_can_be_left_again(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);

@@ -51,6 +51,7 @@ public sealed class QuorumTests(HelmCluster cluster)
 
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    [Trait("Run", "Soak")]
     public async Task The_upgrade_from_1_3_waits_for_a_database_node(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);

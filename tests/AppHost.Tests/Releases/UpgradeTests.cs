@@ -10,6 +10,7 @@ public sealed class UpgradeTests(HelmCluster cluster)
 {
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
+    [Trait("Run", "Soak")]
     public async Task A_volume_is_grown_by_the_printed_steps_and_the_release_can_still_be_rolled_back(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
