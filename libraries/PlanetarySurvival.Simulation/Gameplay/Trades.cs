@@ -2,6 +2,7 @@ using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Players;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Simulation.Visibility;
+using PlanetarySurvival.World.Crafting;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Gameplay;
@@ -14,14 +15,7 @@ internal sealed class Trades(
     TickContext context, SolidStructures solids, PlayerRoster players, GhostExchange ghosts, RemoteActions remoteActions,
     ChatFilters filters)
 {
-    /// <summary>
-    /// From feet to feet. Of two who are so near, each in its own region, one is at most 1.8 m (this by the root of 2) from the other's region, also where
-    /// regions meet in an edge or a corner: near enough to go there and stay (<see cref="SimulationOptions.TransferHysteresisMetres"/>).
-    /// </summary>
-    private const double ReachMetres = 2.5;
-
     private const double HandMetres = 1.2;
-    private const uint OfferTicks = 10 * ProtocolLimits.TickRate;
 
     private static readonly Part<Player, Offer> Offers = new(_ => new());
 
@@ -31,7 +25,7 @@ internal sealed class Trades(
         var (given, asked) = (action.Given, action.Asked);
         if (given.Size + asked.Size == 0 || !IsItem(given.Id) || !IsItem(asked.Id) || action.Y != asked.Size || action.Target == player.Id.Value)
             return ActionRefusal.Impossible;
-        if (player.Items[given.Id] < given.Units)
+        if (given.Size > TradeRules.SizeMax(player.Items, given.Id))
             return ActionRefusal.NotCarried;
 
         var id = new PlayerId(action.Target);
@@ -40,7 +34,7 @@ internal sealed class Trades(
             : ghosts.TryGet(id, out var ghost) ? (ghost.Region, ghost.Place) : default;
         if (region.IsNone)
             return ActionRefusal.Gone;
-        if (player.Place.DistanceMetres(place) > ReachMetres)
+        if (player.Place.DistanceMetres(place) > TradeRules.ReachMetres)
             return ActionRefusal.OutOfReach;
         if (filters.Of(id)?.Blocked.Contains(player.Id) == true ||
             solids.IsWallBetween(Vertical.Above(player.Place, HandMetres), Vertical.Above(place, HandMetres)))
@@ -59,7 +53,7 @@ internal sealed class Trades(
             return Swap(player, other, given, asked);
 
         Offers.Of(player).Trade = action;
-        Offers.Of(player).UntilTick = context.Tick + OfferTicks;
+        Offers.Of(player).UntilTick = context.Tick + TradeRules.OfferTicks;
         Tell(other, new TradeOffer(player.Id, given, asked, IsDone: false));
         return ActionRefusal.None;
     }
