@@ -118,15 +118,17 @@ public sealed class SdkTests(GatewayFixture fixture) : IClassFixture<GatewayFixt
         await fixture.ExecuteAsync($"INSERT INTO bans VALUES ({Convert.ToInt64(player, 16)}, now() + INTERVAL '1 hour', 'griefing')");
         try
         {
-            Assert.Equal(ProblemReason.Banned, await FailureAsync(Password));
-            Assert.Equal(ProblemReason.WrongPassword, await FailureAsync("not the password"));
+            var ban = await FailureAsync(Password);
+            Assert.Equal(ProblemReason.Banned, ban.Reason);
+            Assert.Matches("^You are banned until .* UTC: griefing$", ban.Text);
+            Assert.Equal(ProblemReason.WrongPassword, (await FailureAsync("not the password")).Reason);
         }
         finally
         {
             await fixture.ExecuteAsync($"DELETE FROM bans WHERE player = {Convert.ToInt64(player, 16)}");
         }
 
-        async Task<ProblemReason> FailureAsync(string password)
+        async Task<ClientProblem> FailureAsync(string password)
         {
             using var client = new GameClient(new PlayerLogin(Gateway, name, password));
             client.Connect();
@@ -135,7 +137,7 @@ public sealed class SdkTests(GatewayFixture fixture) : IClassFixture<GatewayFixt
                 client.Poll();
                 return client.State == ClientState.Failed;
             }, "the client gives up");
-            return client.Problem.Reason;
+            return client.Problem;
         }
     }
 

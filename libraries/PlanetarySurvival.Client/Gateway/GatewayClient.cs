@@ -250,6 +250,7 @@ public sealed partial class GatewayClient : IDisposable
             failure, $"The gateway at {Address} returned {(int)answer.StatusCode}{(detail.Length == 0 ? "." : $": {detail}")}", RetryAfter(answer))
         {
             Status = answer.StatusCode,
+            Detail = problem?.Detail,
             Queue = failure == GatewayFailure.Unavailable && problem is { QueuePosition: > 0 and { } position, QueuePass: { Length: <= 256 } pass }
                 ? (position, pass)
                 : null,

@@ -18,6 +18,9 @@ public sealed class GatewayException(GatewayFailure failure, string message, Tim
     /// <summary>The status of the response, if it was an error.</summary>
     internal HttpStatusCode? Status { get; init; }
 
+    /// <summary>The gateway's own sentence, without its address and status; null if the response had none.</summary>
+    internal string? Detail { get; init; }
+
     /// <summary>The place in the login queue, if that is why a ticket was refused.</summary>
     internal (int Position, string Pass)? Queue { get; init; }
 

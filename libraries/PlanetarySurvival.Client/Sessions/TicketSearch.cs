@@ -133,7 +133,8 @@ internal sealed class TicketSearch(IGatewayRequests gateway, GameClientOptions o
 
             // While no gateway runs, some ingress controllers answer 404 for the address that has worked before.
             Hopeless = !failure.Transient && !(_isReconnect && failure.Status == HttpStatusCode.NotFound);
-            Retry(new ClientProblem(failure.Reason, failure.Message), now, failure.RetryAfter);
+            var text = failure is { Reason: ProblemReason.Banned, Detail: { } ban } ? ban : failure.Message;
+            Retry(new ClientProblem(failure.Reason, text), now, failure.RetryAfter);
         }
         else
         {
