@@ -1,5 +1,8 @@
+using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Client.Connections;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Client;
 
@@ -10,6 +13,13 @@ public sealed partial class GameClient
     private ServerConnection? _structuresFrom;
 
     private bool PrimaryListsStructures => (_session.Primary?.Extensions & ProtocolExtensions.Structures) > 0;
+
+    /// <summary>
+    /// Asks whether the player may take from a structure, by fetching nothing. The server checks access first, so it refuses this with
+    /// <see cref="ActionRefusal.NotOwner"/> if not, and with <see cref="ActionRefusal.Nothing"/> if so.
+    /// </summary>
+    internal uint AskAccess(BodyId structure) =>
+        Act(new ActionWish(PlayerActionKind.Fetch, Hand.Right, default, 0, Position, structure.Value));
 
     private void TellStructures()
     {

@@ -16,19 +16,25 @@ internal sealed class Account(PlayerLogin login, Action<object> post)
                 return;
             }
 
-            if (request is Block block)
-            {
-                var isFound = await (block.IsBlocked ? login.BlockAsync(block.Name) : login.UnblockAsync(block.Name));
-                Notice(!isFound ? $"{block.Name} was not found." : $"{block.Name} is {(block.IsBlocked ? "blocked" : "no longer blocked")}.");
-            }
+            if (request is Block(var name, var isBlocked))
+                Notice(await (isBlocked ? login.BlockAsync(name) : login.UnblockAsync(name)), name, isBlocked, "blocked");
+            if (request is Befriend(var friend, var isFriend))
+                Notice(await (isFriend ? login.AddFriendAsync(friend) : login.RemoveFriendAsync(friend)), friend, isFriend, "your friend");
 
-            post(new { Type = "blocked", Names = await login.GetBlockedAsync() });
+            post(new { Type = "lists", Blocked = await login.GetBlockedAsync(), Friends = await login.GetFriendsAsync() });
         }
-        catch (Exception problem) when (problem is GatewayException or ArgumentException)
+        catch (GatewayException problem)
+        {
+            Notice(problem.Transient ? $"{problem.Message} Try again in a moment." : problem.Detail ?? problem.Message);
+        }
+        catch (ArgumentException problem)
         {
             Notice(problem.Message);
         }
     }
+
+    private void Notice(bool isFound, string name, bool isListed, string state) =>
+        Notice(isFound ? $"{name} is {(isListed ? "" : "no longer ")}{state}." : $"{name} was not found.");
 
     private void Notice(string text) => post(new { Type = "notice", Text = text });
 }

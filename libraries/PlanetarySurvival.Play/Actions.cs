@@ -36,23 +36,39 @@ internal static class Actions
             },
             PlayerActionKind.Craft when content.FindRecipe(action.Number) is { } recipe => client.Craft(recipe),
             PlayerActionKind.Learn when content.FindTechnology(action.Number) is { } technology => client.Learn(technology),
-            PlayerActionKind.Store when action.Size == 0 => client.Open(Structure()),
+            _ when action.OnlyOpens => client.Open(Structure()),
             PlayerActionKind.Store when content.FindItem(item) is not null => client.Store(Structure(), item, units),
             PlayerActionKind.Fetch when content.FindItem(item) is not null => client.Fetch(Structure(), item, units),
             PlayerActionKind.Instruct when content.FindRecipe(action.Number) is { } recipe => client.Instruct(Structure(), recipe),
             PlayerActionKind.Strike => client.Strike(Structure()),
             PlayerActionKind.Mend => client.Mend(Structure()),
-            PlayerActionKind.Trade when PlayerId.TryParse(action.Target, out var other) && content.FindItem(item) is not null &&
-                content.FindItem(new ItemId(action.Asked)) is not null =>
-                client.Trade(other, Goods.Of(item, action.Size), Goods.Of(new ItemId(action.Asked), action.AskedSize)),
+            PlayerActionKind.Trade when action.ToTrade() is { Player.IsNone: false } trade && content.FindItem(item) is not null &&
+                content.FindItem(trade.Asked.Id) is not null => client.Trade(trade.Player, trade.Given, trade.Asked),
             _ => throw new ArgumentException($"There is no action {action.Kind} with the number {action.Number}."),
         };
 
         Aim Ground() => aim is { Body: null } ? aim : throw new ArgumentException("Aim at the ground within 5 m.");
 
-        BodyId Structure() =>
-            ulong.TryParse(action.Target, out var id) ? new BodyId(id)
-            : aim?.Body is { Item.IsStructure: true } structure ? structure.Id
-            : throw new ArgumentException("Aim at a structure within 5 m.");
+        BodyId Structure() => StructureOf(client, action, aim)?.Id ?? throw new ArgumentException("Aim at a structure within 5 m.");
     }
+
+    /// <summary>The structure that an action names, or else the one that is aimed at.</summary>
+    public static BodyView? StructureOf(GameClient client, ActionRequest action, Aim? aim)
+    {
+        if (!ulong.TryParse(action.Target, out var id))
+            return aim?.Body is { Item.IsStructure: true } ? aim.Body : null;
+
+        foreach (var body in client.Bodies)
+        {
+            if (body.Id.Value == id)
+                return body;
+        }
+
+        return null;
+    }
+
+    /// <summary>The trade partner, or the owner of the target; none if the action concerns no other player.</summary>
+    public static PlayerId OtherOf(GameClient client, ActionRequest action, Aim? aim) => action.Kind == PlayerActionKind.Trade
+        ? action.ToTrade().Player
+        : StructureOf(client, action, aim)?.Owner ?? aim?.Scenery?.Piece?.Builder ?? default;
 }

@@ -5,7 +5,6 @@ using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Play;
 
@@ -31,7 +30,8 @@ internal sealed class Game : IDisposable
     private readonly Account _account;
     private readonly Action<object> _post;
     private readonly Dictionary<TerrainMesh, int> _meshIds = [];
-    private readonly Dictionary<uint, string> _actionNames = [];
+    private readonly Offers _offers;
+    private readonly Answers _answers;
     private int _lastMeshId;
     private Controls? _controls;
     private long _controlsAt;
@@ -39,7 +39,7 @@ internal sealed class Game : IDisposable
     private PieceSite? _site;
     private EntityId _target;
     private GameView _game;
-    private GameContent? _content;
+    private Belongings? _shown;
 
     public Game(GatewayClient gateway, GameBuilds builds, Login login, Action<object> post)
     {
@@ -61,11 +61,17 @@ internal sealed class Game : IDisposable
 
         _scenery = new SceneryBatches(_client);
         _changes = new ServerChanges(_client, post);
-        _client.Warned += warning => post(new { Type = "notice", warning.Text });
+        _offers = new Offers(TimeProvider.System, player => _client.NameOf(player) ?? "A player", Notice);
+        _answers = new Answers(_offers);
+        _client.Warned += warning => Notice(warning.Text);
         _client.Heard += line => post(new { Type = "chat", Player = $"{line.Player}", line.Name, line.Text });
-        _client.ReportAnswered += result => post(new { Type = "notice", Text = Describe(result.Outcome) });
-        _client.ActionAnswered += result => post(Views.Result(result, _actionNames.Remove(result.Number, out var name) ? name : $"{result.Kind}"));
-        _client.TradeOffered += offer => post(Views.Offer(_client, offer));
+        _client.ReportAnswered += result => PostReport(result.Player, result.Outcome);
+        _client.TradeOffered += offer => _offers.Receive(offer, Own);
+        _client.ActionAnswered += result =>
+        {
+            if (_answers.Take(result, Own) is { } answer)
+                post(answer);
+        };
         _client.Teleported += () =>
         {
             var origin = _client.Origin.DistanceMetres(_client.Position) > OriginMetresMax ? _client.Position : _client.Origin;
@@ -79,6 +85,8 @@ internal sealed class Game : IDisposable
             post(new { Type = "removed", Id = id });
         };
     }
+
+    private Belongings Own => new(_client.Content, _client.Items, _client.Progress);
 
     /// <summary>Plays until the client fails or the tab is closed.</summary>
     public void Run(BlockingCollection<Request> requests, CancellationToken closed)
@@ -100,16 +108,22 @@ internal sealed class Game : IDisposable
             FollowBuild();
             Update(before);
             Voices.Post(_client, _game.Voice, _post);
-            if (_content != _client.Content)
-                _post(Views.Content(_content = _client.Content));
+            var own = Own;
+            if (own.Content != _shown?.Content)
+                _post(Views.Content(own.Content));
+            if (own != _shown)
+                _post((_shown = own).Describe());
             while (_scenery.TryTake(out var batch))
                 _post(Views.Batch(batch, _client));
             if (!ReferenceEquals(_controls, before))
-                _post(Views.Frame(_client, _game, _aim, _site, _target, _terrain.IsComplete && _scenery.IsComplete, _controls!.Recentres));
+            {
+                var isComplete = _terrain.IsComplete && _scenery.IsComplete;
+                _post(Views.Frame(_client, _game, own, _offers, _aim, _site, _target, isComplete, _controls!.Recentres));
+            }
         }
 
         if (_client.State == ClientState.Failed)
-            _post(new { Type = "end", Text = DescribeFailure(closed), _client.Problem.Reason });
+            _post(Ending.Of(_client.Problem with { Text = DescribeFailure(closed) }, _client.Name));
     }
 
     public void Dispose()
@@ -117,14 +131,6 @@ internal sealed class Game : IDisposable
         _terrain.Dispose();
         _client.Dispose();
     }
-
-    private static string Describe(ReportOutcome outcome) => outcome switch
-    {
-        ReportOutcome.Stored => "The operators have your report, with the chat that you have received.",
-        ReportOutcome.TooMany => "You have made too many reports today.",
-        ReportOutcome.NoAnswer or ReportOutcome.Unavailable => "The report was not confirmed. Try again later.",
-        _ => "That player cannot be reported.",
-    };
 
     private void Handle(Request request)
     {
@@ -136,14 +142,14 @@ internal sealed class Game : IDisposable
                     _controls = controls;
                     _controlsAt = TimeProvider.System.GetTimestamp();
                     break;
-                case ActionRequest { Kind: PlayerActionKind.Store, Size: 0 } open:
-                    _actionNames[Actions.Do(_client, open, _aim, _site)] = "Open";
-                    break;
                 case GameRequest action:
-                    _actionNames[_game.Perform(_client, action)] = action.Label ?? action.Name;
+                    _answers.Expect(_game.Perform(_client, action), action, _client.NameOf(_aim?.Body?.Owner ?? default));
                     break;
                 case ActionRequest action:
-                    Actions.Do(_client, action, _aim, _site);
+                    Do(action);
+                    break;
+                case Decline decline when PlayerId.TryParse(decline.Player, out var offerer):
+                    _offers.Forget(offerer);
                     break;
                 case AccountRequest account:
                     _ = _account.HandleAsync(account);
@@ -156,23 +162,48 @@ internal sealed class Game : IDisposable
                         _client.SendStreamFrame(stream.Number, voice.Frame);
                     break;
                 case Report report when PlayerId.TryParse(report.Player, out var player):
-                    if (!_client.Report(player))
-                        _post(new { Type = "notice", Text = "The report was not sent: you are not connected, or the last one is open." });
+                    if (!_client.Report(player, report.Reason))
+                        PostReport(player, outcome: null);
                     break;
                 case ChooseNetwork network:
                     Choose(NetworkConditions.Named(network.Name));
                     break;
                 default:
                     throw new ArgumentException(
-                        "After the login, a message's type must be controls, action, game, chat, voice, blocked, block, report, " +
-                        "return or network.");
+                        "After the login, a message's type must be controls, action, game, decline, chat, voice, lists, befriend, " +
+                        "block, report, return or network.");
             }
         }
         catch (Exception problem) when (problem is ArgumentException or FormatException)
         {
-            _post(new { Type = "notice", Text = problem.Message.Split(" (Parameter")[0] });
+            Notice(problem.Message.Split(" (Parameter")[0]);
         }
     }
+
+    private void Do(ActionRequest action)
+    {
+        var other = _client.NameOf(Actions.OtherOf(_client, action, _aim));
+        if (action.OnlyOpens && Actions.StructureOf(_client, action, _aim) is { } structure && structure.Owner != _client.Player)
+            _answers.ExpectAccess(_client.AskAccess(structure.Id), action, other);
+        _answers.Expect(Actions.Do(_client, action, _aim, _site), action, other);
+    }
+
+    private void Notice(string text) => _post(new { Type = "notice", Text = text });
+
+    private void PostReport(PlayerId player, ReportOutcome? outcome) => _post(new
+    {
+        Type = "reported",
+        Player = $"{player}",
+        IsStored = outcome == ReportOutcome.Stored,
+        Text = outcome switch
+        {
+            null => "The report was not sent: you are not connected, or the last one is still open. Try again in a moment.",
+            ReportOutcome.Stored => "The operators have your report, with the chat that you have received.",
+            ReportOutcome.TooMany => "You have made too many reports today. You can still block the player.",
+            ReportOutcome.NoAnswer or ReportOutcome.Unavailable => "The report was not confirmed. Try again later.",
+            _ => "That player's account no longer exists, so there is nobody to report.",
+        },
+    });
 
     private void Choose(NetworkConditions profile)
     {
@@ -182,9 +213,9 @@ internal sealed class Game : IDisposable
 
     /// <summary>Returns why the line was not sent, or null.</summary>
     private string? Say(string text) =>
-        !Contracts.Protocol.Say.IsSayable(text) ? "The message is too long or has control characters."
+        !Contracts.Protocol.Say.IsSayable(text) ? "The message has a control character, such as a tab. Remove it."
         : _client.Say(text) ? null
-        : _client.State == ClientState.Playing ? "The message was not sent, because you write too fast."
+        : _client.State == ClientState.Playing ? "The message was not sent, because you write too fast. Wait a second."
         : "The message was not sent, because you are not connected.";
 
     // Servers that refuse a client without their game give the same reason as for an old protocol.
@@ -205,7 +236,7 @@ internal sealed class Game : IDisposable
         _game = new GameView(newest);
         _client.ReplaceGame(newest);
         _post(_game.Describe());
-        _post(new { Type = "notice", Text = "The world runs the new build." });
+        Notice("The world runs the new build.");
     }
 
     private void Update(Controls? before)
@@ -240,5 +271,6 @@ internal sealed class Game : IDisposable
         _terrain.Update();
         _scenery.Update();
         _changes.Update();
+        _offers.Update();
     }
 }

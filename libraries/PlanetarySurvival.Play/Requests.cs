@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Play;
 
@@ -12,7 +13,9 @@ namespace PlanetarySurvival.Play;
 [JsonDerivedType(typeof(GameRequest), "game")]
 [JsonDerivedType(typeof(Chat), "chat")]
 [JsonDerivedType(typeof(Voice), "voice")]
-[JsonDerivedType(typeof(ListBlocked), "blocked")]
+[JsonDerivedType(typeof(Decline), "decline")]
+[JsonDerivedType(typeof(ReadLists), "lists")]
+[JsonDerivedType(typeof(Befriend), "befriend")]
 [JsonDerivedType(typeof(Block), "block")]
 [JsonDerivedType(typeof(Report), "report")]
 [JsonDerivedType(typeof(ReturnToSpawn), "return")]
@@ -37,7 +40,19 @@ internal sealed record Controls(
 /// target is the id of a structure or player; without one, it is what the player aims at.
 /// </summary>
 internal sealed record ActionRequest(
-    PlayerActionKind Kind, ushort Number = 0, byte Size = 1, string? Target = null, ushort Asked = 0, byte AskedSize = 0) : Request;
+    PlayerActionKind Kind, ushort Number = 0, byte Size = 1, string? Target = null, ushort Asked = 0, byte AskedSize = 0) : Request
+{
+    /// <summary>Storing nothing only looks inside.</summary>
+    public bool OnlyOpens => Kind == PlayerActionKind.Store && Size == 0;
+
+    /// <summary>Without a player if the target is not the id of one.</summary>
+    public TradeOffer ToTrade() => new(
+        PlayerId.TryParse(Target, out var other) ? other : default, Goods.Of(new ItemId(Number), Size),
+        Goods.Of(new ItemId(Asked), AskedSize), IsDone: false);
+}
+
+/// <summary>Hides a player's offer, which then expires.</summary>
+internal sealed record Decline(string Player) : Request;
 
 /// <summary>One of the game's actions. Fields that are left out are zero. The label is its name in the result.</summary>
 internal sealed record GameRequest(
@@ -48,14 +63,17 @@ internal sealed record Chat(string Text) : Request;
 /// <summary>A frame of the microphone, encoded with Opus.</summary>
 internal sealed record Voice(byte[] Frame) : Request;
 
-internal sealed record Report(string Player) : Request;
+internal sealed record Report(string Player, string Reason) : Request;
 
 /// <summary>Puts a simulated link between the client and the servers. The name is that of a profile.</summary>
 internal sealed record ChooseNetwork(string Name) : Request;
 
 internal abstract record AccountRequest : Request;
 
-internal sealed record ListBlocked : AccountRequest;
+/// <summary>Asks for the friends and the blocked players.</summary>
+internal sealed record ReadLists : AccountRequest;
+
+internal sealed record Befriend(string Name, bool IsFriend) : AccountRequest;
 
 internal sealed record Block(string Name, bool IsBlocked) : AccountRequest;
 

@@ -34,18 +34,21 @@ internal sealed class Tab(WebSocket socket, CancellationTokenSource end) : IDisp
 
     private void Play(GatewayClient gateway, GameBuilds builds)
     {
+        Login? login = null;
         try
         {
-            if (_requests.Take(end.Token) is not Login login)
-                throw new ArgumentException("The first message must be a login.");
-
+            login = _requests.Take(end.Token) as Login ?? throw new ArgumentException("The first message must be a login.");
             gateway.CreateAccountAsync(login.Name, login.Password, end.Token).GetAwaiter().GetResult();
             using var game = new Game(gateway, builds, login, Post);
             game.Run(_requests, end.Token);
         }
-        catch (Exception problem) when (problem is GatewayException or ArgumentException)
+        catch (GatewayException problem)
         {
-            End(problem.Message, retry: problem is GatewayException { Failure: GatewayFailure.Unreachable or GatewayFailure.Unavailable });
+            Post(Ending.Of(problem, login!.Name));
+        }
+        catch (ArgumentException problem)
+        {
+            End(problem.Message);
         }
         catch (OperationCanceledException)
         {
@@ -111,9 +114,9 @@ internal sealed class Tab(WebSocket socket, CancellationTokenSource end) : IDisp
         }
     }
 
-    private void End(string text, bool retry = false)
+    private void End(string text)
     {
-        Post(new { Type = "end", Text = text, Retry = retry });
+        Post(new Ending(text));
         _messages.Writer.TryComplete();
     }
 

@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Crafting;
 
 namespace PlanetarySurvival.Play;
 
@@ -15,16 +16,15 @@ internal static class Views
         Type = "content",
         Items = content.Items.ToDictionary(kind => kind.Id.Number, kind => kind.Name),
         Colours = content.Items.Where(kind => kind.Id.IsMaterial).ToDictionary(kind => kind.Id.Number, kind => kind.Colour),
-        Recipes = content.Recipes.Select(recipe => new { recipe.Number, recipe.Name, Takes = Items(recipe.Inputs), Needs = recipe.Technology?.Number }),
-        content.Technologies,
+        UnitsPerSize = content.Items.ToDictionary(kind => kind.Id.Number, kind => kind.Id.UnitsPerSize),
+        TradeMetres = TradeRules.ReachMetres,
         Structures = content.Structures.ToDictionary(kind => kind.Item.Number, kind => new
         {
             kind.Name,
-            Takes = Items(kind.Cost),
             Recipes = kind.Machine?.Recipes.Select(recipe => recipe.Number) ?? [],
             Parts = kind.Solid.Select(part => new { part.Middle, part.Shape }),
         }),
-        Pieces = content.Pieces.Select(kind => new { kind.Number, kind.Name, Takes = Items(kind.Cost), Boxes = Boxes(kind.Boxes) }),
+        Pieces = content.Pieces.Select(kind => new { kind.Number, Boxes = Boxes(kind.Boxes) }),
     };
 
     public static object Batch(SceneryBatch batch, GameClient client) => new
@@ -38,7 +38,8 @@ internal static class Views
     };
 
     public static object Frame(
-        GameClient client, GameView game, Aim? aim, PieceSite? site, EntityId target, bool isTerrainComplete, int recentres) => new
+        GameClient client, GameView game, Belongings own, Offers offers, Aim? aim, PieceSite? site, EntityId target,
+        bool isTerrainComplete, int recentres) => new
         {
             Type = "frame",
             client.State,
@@ -65,8 +66,7 @@ internal static class Views
                 FeetInPlayArea = client.PlayArea.To(client.Me.Body).Position,
                 Recentres = recentres,
                 client.Body.Fuel,
-                client.Progress.Experience,
-                Learned = client.Content.Technologies.Select(technology => technology.Number).Where(client.Progress.Knows).ToArray(),
+                Offers = offers.Describe(own),
                 Inventory = Items(client.Items),
                 Components = game.ComponentsOf(client, client.Player),
                 Target = target.IsNone ? null : new
@@ -79,8 +79,7 @@ internal static class Views
                 },
                 Aim = aim is null ? null
                     : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}", Label = LabelOf(aim.Scenery, client) },
-                Site = site is var (kind, placement, refusal) ? new { Piece = kind.Number, Placement = placement, Refusal = refusal }
-                    : null,
+                Site = site is { } place ? new { Piece = place.Kind.Number, place.Placement, Problem = ProblemOf(place, own) } : null,
                 Others = client.Others.ToArray()
                     .Select(one => new { Id = $"{one.Id}", Name = client.NameOf(one.Id), one.Body, one.Head, one.Left, one.Right })
                     .ToArray(),
@@ -92,32 +91,15 @@ internal static class Views
                     body.Shape,
                     body.Type,
                     Item = body.ItemId.Number,
+                    Owner = body.Owner.IsNone || body.Owner == client.Player ? null : client.NameOf(body.Owner) ?? "another player",
                     Components = game.ComponentsOf(client, body.Id),
                 }).ToArray(),
             },
         };
 
-    public static object Result(ActionResult result, string kind) => new
-    {
-        Type = "result",
-        Kind = kind,
-        result.Outcome,
-        result.Refusal,
-        result.Spent,
-        Body = $"{result.Body}",
-        Gained = Items(new Stock(result.Gained, result.GainedBag)),
-        Contents = Items(new Stock(result.Contents, result.ContentsBag)),
-    };
-
-    public static object Offer(GameClient client, TradeOffer offer) => new
-    {
-        Type = "offer",
-        Player = $"{offer.Player}",
-        Name = client.NameOf(offer.Player) ?? "A player",
-        Given = new { Item = offer.Given.Id.Number, offer.Given.Size },
-        Asked = new { Item = offer.Asked.Id.Number, offer.Asked.Size },
-        offer.IsDone,
-    };
+    /// <summary>Units by item number.</summary>
+    public static Dictionary<int, uint> Items(Stock stock) =>
+        Belongings.Entries(stock).ToDictionary(entry => (int)entry.Item.Number, entry => entry.Units);
 
     private static IEnumerable<object> Boxes(IReadOnlyList<ShapeBox> boxes) => boxes.Select(box => new
     {
@@ -131,16 +113,14 @@ internal static class Views
         if (hit?.Piece is not { } piece || client.Content.FindPiece(piece.Kind) is not { } kind)
             return hit?.Plant?.Kind.Name;
 
-        return kind.Name + (client.NameOf(piece.Builder) is { } builder ? $" by {builder}" : "") +
+        return kind.Name + (client.NameOf(piece.Builder) is { } builder ? $" by {builder}" : "") + (piece.Clan.IsNone ? "" : " (clan)") +
             (piece.Damage > 0 ? $", damage {piece.Damage} of {kind.Strength}" : "");
     }
 
-    /// <summary>Units by item number.</summary>
-    private static Dictionary<int, uint> Items(Stock stock)
+    private static string? ProblemOf(PieceSite site, Belongings own) => site.Refusal switch
     {
-        var items = new Dictionary<int, uint>();
-        foreach (var (item, units) in stock)
-            items[item.Number] = units;
-        return items;
-    }
+        ActionRefusal.None => null,
+        ActionRefusal.NotCarried => own.Lack(site.Kind.Cost),
+        var refusal => Refusals.Explain(PlayerActionKind.PlacePiece, refusal),
+    };
 }

@@ -32,8 +32,9 @@ internal static class Wire
             JsonSerializer.Deserialize<Request>(JsonSerializer.SerializeToUtf8Bytes(request, Json), Json);
 
         using var unconnected = new GameClient(new PlayerLogin(gateway, login.Name, login.Password));
-        var frame = Views.Frame(unconnected, null!, null, null, default, false, 0);
-        foreach (var message in (object[])[Views.Content(unconnected.Content), frame])
+        var own = new Belongings(unconnected.Content, default, default);
+        var frame = Views.Frame(unconnected, null!, own, null!, null, null, default, false, 0);
+        foreach (var message in (object[])[Views.Content(own.Content), own.Describe(), frame])
             JsonSerializer.SerializeToUtf8Bytes(message, Json);
     }
 

@@ -105,7 +105,7 @@ public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phas
 
     private static bool Near(double a, double b) => Math.Abs(a - b) < 0.02;
 
-    // The buttons that can be pressed are the technologies that the dig has paid for, then the recipes. The last is the spear's.
+    // The spear's is the third recipe.
     private async Task CraftAsync()
     {
         await _headset.PressAsync("left", "y-button");
@@ -113,7 +113,8 @@ public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phas
         await Expect(_page.Locator("#crafting")).ToBeVisibleAsync();
         Assert.True(await _page.EvaluateAsync<bool>("import('/menu.js').then(menu => menu.board.visible)"));
 
-        await _headset.FlickStickAsync("right", 0, -1);
+        await _headset.FlickStickAsync("right", 0, 1);
+        await _headset.FlickStickAsync("right", 0, 1);
         await _headset.PressAsync("right", "trigger");
         await Expect(_page.Locator("#slots")).ToContainTextAsync("spear");
     }

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using PlanetarySurvival.Client;
@@ -5,6 +6,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
+using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using static Microsoft.Playwright.Assertions;
 
@@ -18,22 +20,25 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
 {
     private const string Name = "tinker";
 
+    private static readonly StructureKind Storage = GameContent.Standard.Structures.Single(kind => kind.Name == "storage");
+
     private IPage _page = null!;
 
     protected override MeshApplication Application => mesh;
 
     [Fact]
-    public async Task A_player_operates_a_machine_trades_chats_blocks_chooses_a_link_and_returns_to_the_spawn()
+    public async Task A_player_operates_a_machine_trades_visits_a_storage_chats_blocks_chooses_a_link_and_returns_to_the_spawn()
     {
         await using var visit = await OpenAsync();
         _page = visit.Page;
         await new PlayPage(_page).UntilDrawnAsync();
-        await using (var partner = await Walker.EnterAsync(mesh, "partner", spawn: Spawn.At(81.2, 80)))
+        await using (var partner = await Walker.EnterAsync(mesh, "partner", spawn: Spawn.At(81.2, 80) with { Carried = Storage.Takes }))
         {
             partner.Behaviour = _ => default;
             await OperateAsync();
             await HideAsync(partner);
             await TradeAsync(partner);
+            await VisitStorageAsync(partner);
             await ChatAsync(partner);
             await BlockAsync();
         }
@@ -69,7 +74,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await Expect(_page.Locator("#target")).ToHaveTextAsync("smelter");
         await PressAsync("g", "Strike: the damage is 1");
         await PressAsync("m", "Mend: the damage is 0");
-        await PressAsync("m", "Mend: it would change nothing");
+        await PressAsync("m", "Mend: it is not damaged");
 
         await _page.Keyboard.PressAsync("r");
         await ClickAsync("#structure", "melt glass", "Set recipe", "Recipe: done");
@@ -121,17 +126,46 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
             return true;
         });
         await _page.Keyboard.PressAsync("p");
-        await ClickAsync("#players", "partner", "Give", "Trade: done");
+        await Button("#players", "partner", "Give").ClickAsync();
+        await ClickAsync("#question", "Cancel", "Give", "Trade: gave 64 sand to partner");
         await partner.UntilAsync(client => client.Inventory[(int)Material.Sand] == 64, "has the gift");
-        await ClickAsync("#players", "partner", "Offer", "Trade: done");
+        await ClickAsync("#players", "partner", "Offer", "Trade: offered 64 sand for 64 ");
         await partner.UntilAsync(_ => offers.Any(offer => offer is { IsDone: false, Asked.Size: 1 }), "gets the offer");
 
         var brick = GameContent.Standard.Items.Single(kind => kind.Name == "brick").Item;
         await partner.DoAsync(client => client.Trade(offers[0].Player, new Goods(Material.Sand, 1), new Goods(brick, 3)));
         await ClickAsync("#players", "offers 64 sand for 3 brick", "Accept", "Trade: gained 64 sand");
+        await Expect(_page.Locator("#lines")).ToContainTextAsync("Your offer to partner has ended");
         await partner.UntilAsync(client => client.Inventory[brick.Number] == 3, "has the bricks");
         await _page.ScreenshotAsync(new() { Path = Path.Combine(AppContext.BaseDirectory, "play-players.png") });
         await _page.Keyboard.PressAsync("Escape");
+    }
+
+    private async Task VisitStorageAsync(Walker partner)
+    {
+        var built = await partner.DoAsync(client => client.Build(client.Me.Body.Position + new Vector3(-1.2f, 0, 3), Storage));
+        Assert.Equal(ActionRefusal.None, built.Refusal);
+        await Expect(_page.Locator("#target")).ToHaveTextAsync("storage of partner");
+        await _page.Keyboard.PressAsync("r");
+        await Button("#structure", "sand", "Store 64").ClickAsync();
+        await Expect(_page.Locator("#question")).ToContainTextAsync("You cannot fetch it back");
+        await ClickAsync("#question", "Cancel", "Store", "Store: stored 64");
+        var fetch = Button("#structure", "sand", "Fetch all");
+        await Expect(fetch).ToHaveAttributeAsync("title", "it belongs to partner; ask to be added as a friend (P)");
+
+        Assert.True(await partner.Login.AddFriendAsync(Name));
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await Button("#structure", "Strike", "Refresh").ClickAsync();
+                await partner.DoAsync(client => client.Open(new BodyId(built.Body)));
+                return await fetch.IsEnabledAsync();
+            },
+            "a friend may fetch");
+        await fetch.ClickAsync();
+        await Expect(_page.Locator("#structure")).ToContainTextAsync("nothing");
+        await _page.Keyboard.PressAsync("Escape");
+        Assert.Equal(ActionOutcome.Done, (await partner.DoAsync(client => client.Dismantle(new BodyId(built.Body)))).Outcome);
     }
 
     private async Task ChatAsync(Walker partner)
@@ -162,7 +196,12 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await _page.Keyboard.PressAsync("p");
         await ClickAsync("#players", "partner", "Block", "partner is blocked.");
         await ClickAsync("#players", "partner", "Unblock", "partner is no longer blocked.");
-        await ClickAsync("#players", "partner", "Report", "The operators have your report");
+        await Button("#players", "partner", "Friend").ClickAsync();
+        await ClickAsync("#question", "Cancel", "Add", "partner is your friend.");
+        await Button("#players", "partner", "Report").ClickAsync();
+        await ClickAsync("#question", "Cancel", "Griefing", "The operators have your report");
+        Assert.Contains("Griefing", await mesh.OpsAsync("reports", "--by", Name), StringComparison.Ordinal);
+        await _page.Keyboard.PressAsync("Escape");
     }
 
     private async Task ChooseLinkAsync()
@@ -177,14 +216,21 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
 
     private async Task ReturnAsync()
     {
-        var (player, button) = (new PlayPage(_page), _page.GetByRole(AriaRole.Button, new() { Name = "Return to spawn" }));
-        await button.ClickAsync();
+        var player = new PlayPage(_page);
+        await _page.Keyboard.PressAsync("p");
+        await AskAsync();
         await Expect(_page.Locator("#countdown")).ToContainTextAsync(Countdown());
         await Wait.UntilAsync(async () => await player.FeetAsync() is [< 45, _, > -45], "the player is at the spawn", TimeSpan.FromMinutes(1));
         var place = await player.RestAsync();
         Assert.Equal(place[1], await player.DrawnGroundAsync(place), tolerance: 0.3);
-        await button.ClickAsync();
+        await AskAsync();
         await Expect(_page.Locator("#players")).ToContainTextAsync("You can return again in");
+
+        async Task AskAsync()
+        {
+            await Button("#players", "Other name", "Return to spawn").ClickAsync();
+            await Button("#question", "Cancel", "Return").ClickAsync();
+        }
     }
 
     private async Task PressAsync(string key, string notice)
@@ -195,7 +241,9 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
 
     private async Task ClickAsync(string panel, string row, string button, string notice)
     {
-        await _page.Locator($"{panel} p", new() { HasText = row }).GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+        await Button(panel, row, button).ClickAsync();
         await Expect(_page.Locator("#lines")).ToContainTextAsync(notice);
     }
+
+    private ILocator Button(string panel, string row, string label) => new PlayPage(_page).Button(panel, row, label);
 }

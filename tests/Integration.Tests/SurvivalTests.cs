@@ -69,6 +69,8 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Pha
 
         await Expect(page.Locator("#target")).ToHaveTextAsync("outcrop, spent");
         await Expect(page.Locator("#slots li", new() { HasText = ore })).ToBeVisibleAsync();
+        await page.Keyboard.PressAsync("x");
+        await Expect(page.Locator("#lines")).ToContainTextAsync("Quarry: this outcrop is spent; find another");
         await page.GotoAsync("about:blank");
         await mesh.UntilAsync(now => now.Players == 0, "the player has left");
     }

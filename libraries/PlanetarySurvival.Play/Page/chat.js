@@ -6,6 +6,10 @@ const BYTES_MAX = 200;
 
 const input = /** @type {HTMLInputElement} */ ($('say'));
 const unconfirmed = [];
+
+/** @type {HTMLElement | undefined} What had the focus before the chat. */
+let focused;
+
 const bytes = () => new TextEncoder().encode(input.value.trim()).length;
 
 function count() {
@@ -15,11 +19,16 @@ function count() {
 
 function submit() {
   const text = input.value.trim();
-  if (bytes() > BYTES_MAX) return addLine(`The message is ${bytes() - BYTES_MAX} bytes too long.`);
+  if (bytes() > BYTES_MAX) return addLine(`The message is ${bytes() - BYTES_MAX} bytes too long. Shorten it.`);
   if (text && !send('chat', { text })) return addLine('The message was not sent, because you are not connected.');
   if (text) unconfirmed.push(text);
   input.value = '';
+  closeChat();
+}
+
+function closeChat() {
   input.blur();
+  focused?.focus();
 }
 
 input.oninput = count;
@@ -27,10 +36,11 @@ input.onblur = () => ($('draft').hidden = true);
 input.onkeydown = event => {
   if (event.isComposing) return;
   if (event.key === 'Enter') submit();
-  if (event.key === 'Escape') input.blur();
+  if (event.key === 'Escape') closeChat();
 };
 
 export function openChat() {
+  focused = /** @type {HTMLElement} */ (document.activeElement);
   $('draft').hidden = false;
   count();
   input.focus();

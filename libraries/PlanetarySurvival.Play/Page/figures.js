@@ -2,11 +2,15 @@
 import * as THREE from './three.module.js';
 import { showCrowd } from './crowd.js';
 import { look } from './hooks.js';
+import { isLow } from './quality.js';
 import { BALL, BOX, DARK, GREY, LIMB, WHITE, part, place, stretch, suitOf } from './shapes.js';
-import { horizon, scene } from './stage.js';
+import { camera, horizon, renderer, scene } from './stage.js';
 import { colourOfMaterial } from './terrain.js';
 
-const NAME_METRES = 40;
+const NAME_METRES = 25;
+
+// The size of a name's letters in CSS pixels. At half resolution they need more to stay legible.
+const [NAME_PIXELS, FONT_PIXELS] = [isLow ? 20 : 15, 22];
 
 export const colourOfItem = item => colourOfMaterial(item) ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
 const colourOfType = name => `hsl(${[...name].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)) % 360, 0)}, 55%, 55%)`;
@@ -58,7 +62,7 @@ class Avatar extends THREE.Group {
 
     if (name && !this.label) this.add(this.label = createLabel(name));
     this.label?.position.copy(at(eyes.x, eyes.y + 0.25, eyes.z));
-    if (this.label) this.label.visible = this.body.position.distanceTo(horizon.position) < NAME_METRES;
+    if (this.label) showLabel(this.label, this.body.position);
   }
 }
 
@@ -68,15 +72,23 @@ function release({ label }) {
 }
 
 function createLabel(name) {
-  const canvas = Object.assign(document.createElement('canvas'), { width: 512, height: 48 });
-  const pen = Object.assign(canvas.getContext('2d'), { font: '600 30px system-ui, sans-serif', textAlign: 'center', lineWidth: 6, lineJoin: 'round' });
-  Object.assign(pen, { strokeStyle: '#10161f', fillStyle: '#fff' }).strokeText(name, 256, 34, 500);
-  pen.fillText(name, 256, 34, 500);
+  const canvas = Object.assign(document.createElement('canvas'), { width: 512, height: 32 });
+  const font = `600 ${FONT_PIXELS}px system-ui, sans-serif`;
+  const pen = Object.assign(canvas.getContext('2d'), { font, textAlign: 'center', lineWidth: 5, lineJoin: 'round' });
+  Object.assign(pen, { strokeStyle: '#10161f', fillStyle: '#fff' }).strokeText(name, 256, 23, 500);
+  pen.fillText(name, 256, 23, 500);
   const map = Object.assign(new THREE.CanvasTexture(canvas), { colorSpace: THREE.SRGBColorSpace, minFilter: THREE.LinearFilter });
   const label = new THREE.Sprite(new THREE.SpriteMaterial({ map, sizeAttenuation: false, toneMapped: false, depthWrite: false }));
-  label.scale.set(0.32, 0.03, 1);
   label.center.set(0.5, 0);
   return Object.assign(label, { name, renderOrder: 1 });
+}
+
+// A label has the same size on the screen at any distance and in any window.
+function showLabel(label, place) {
+  const { width, height } = label.material.map.image;
+  const perPixel = renderer.xr.isPresenting ? 1 / 800 : 2 * Math.tan(THREE.MathUtils.degToRad(camera.fov / 2)) / innerHeight;
+  label.scale.set(width, height, 1).multiplyScalar(perPixel * NAME_PIXELS / FONT_PIXELS);
+  label.visible = place.distanceTo(horizon.position) < NAME_METRES;
 }
 
 class Body extends THREE.Group {
@@ -96,7 +108,7 @@ class Body extends THREE.Group {
 
   show(body) {
     place(this, body.centre);
-    if (this.label) this.label.visible = this.position.distanceTo(horizon.position) < NAME_METRES;
+    if (this.label) showLabel(this.label, this.position);
     look.animate?.(this, body);
   }
 }

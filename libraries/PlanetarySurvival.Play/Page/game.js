@@ -1,20 +1,23 @@
 // The frame loop: it sends the controls to the program, and draws the newest frame that came back.
 import * as THREE from './three.module.js';
+import { showAccount } from './account.js';
 import { confirmLine, openChat, restoreLines } from './chat.js';
+import { showCrafting } from './crafting.js';
 import { createHand, showFigures } from './figures.js';
 import { offerHeadset, readHeadset } from './headset.js';
 import { look } from './hooks.js';
-import { $, addLine, reasonOf, showResult, write } from './hud.js';
-import { select, selected, showInventory, step } from './inventory.js';
+import { $, addLine, write } from './hud.js';
+import { select, selected, step, takeBelongings } from './inventory.js';
 import { listen, readKeyboard } from './keyboard.js';
-import { keepName, name, receive, send } from './link.js';
+import { receive, send } from './link.js';
 import { showMenu } from './menu.js';
 import { toggleMicrophone } from './microphone.js';
+import { keepName, name } from './names.js';
 import { showNetwork, takeProfile, takeProfiles } from './network.js';
 import { showChange, showOverlay } from './overlay.js';
-import { openPanel, showPanel, togglePanel } from './panels.js';
+import { closePanel, openPanel, showPanel, togglePanel } from './panels.js';
 import { placePlayArea, recentres } from './playarea.js';
-import { endReturning, showPlayers, takeBlocked, takeOffer, takeReturning, takeSpeaker } from './players.js';
+import { endReturning, showPlayers, takeLists, takeReported, takeReturning, takeSpeaker, togglePlayers } from './players.js';
 import { showRules, takeGame } from './rules.js';
 import { clearBatches, shiftBatches, showSite, takeBatch } from './scenery.js';
 import { updateSky } from './sky.js';
@@ -29,7 +32,7 @@ const Z = new THREE.Vector3(0, 0, 1);
 const marker = new THREE.Mesh(new THREE.RingGeometry(0.13, 0.16, 32), new THREE.MeshBasicMaterial({ transparent: true, opacity: 0.7, depthTest: false }));
 scene.add(marker);
 
-let content, frame;
+let content, frame, failure;
 let [drawnAt, hasPlayed] = [0, false];
 
 write('name', name);
@@ -51,6 +54,7 @@ receive({
     takeColours(content.colours);
     showFigures({ others: [], bodies: [] }, content);
   },
+  belongings: takeBelongings,
   frame: message => (frame = message),
   mesh: addMesh,
   batch: takeBatch,
@@ -74,16 +78,18 @@ receive({
   said: confirmLine,
   notice: ({ text }) => addLine(text),
   result: result => {
-    showResult(result, content);
+    const { label, action, refusal, text, outcome } = result;
+    if (action || label !== 'Open' || outcome !== 'Done') addLine(`${label}: ${(action && look.explain?.(action, refusal)) || text}`);
     takeResult(result);
   },
-  offer: offer => takeOffer(offer, content),
-  blocked: takeBlocked,
+  lists: takeLists,
+  reported: takeReported,
   returning: takeReturning,
-  closed: reason => {
+  closed: ({ text, retry }) => {
     frame = undefined;
     restoreLines();
-    write('status', reason);
+    write('status', `${text} ${retry ? 'Trying again …' : 'Press P to go on.'}`);
+    if (!retry) showAccount(failure = text);
   },
 });
 
@@ -93,7 +99,7 @@ const unlessBound = (command, standard) => () => look.command?.(command, aimed()
 
 function use() {
   if (selected()?.use) action(selected().use, selected().piece ?? selected().number);
-  else addLine('Select a material, structure or piece. Digging yields materials.');
+  else addLine('Select a material, structure or piece in the belt (1 to 9). Digging yields materials.');
 }
 
 const commands = {
@@ -112,11 +118,8 @@ const commands = {
   crafting: () => togglePanel('crafting'),
   actions: () => togglePanel('actions'),
   components: () => $('components').toggleAttribute('hidden'),
-  players: () => {
-    togglePanel('players');
-    if (openPanel()) send('blocked');
-  },
-  close: () => showPanel(),
+  players: () => (failure ? showAccount(failure) : togglePlayers()),
+  close: closePanel,
   nextPanel: () => {
     const first = content?.structures[aimed()?.item] ? commands.open : commands.players;
     const next = { structure: commands.players, players: commands.crafting, crafting: commands.actions, actions: commands.close };
@@ -124,6 +127,7 @@ const commands = {
   },
 };
 listen(commands, () => renderer.xr.isPresenting || sendControls(readKeyboard(0)));
+$('close').onclick = closePanel;
 $('microphone').onclick = () => {
   $('microphone').blur();
   toggleMicrophone();
@@ -180,9 +184,9 @@ function show({ world, isTerrainComplete }) {
   showFigures(world, content);
   showSite(world.site, content);
   look.show?.(world);
-  showInventory(world, content);
+  showCrafting();
   showStructure(world, content);
-  showPlayers(world, content, name);
+  showPlayers(world, content);
   showVoices();
   showMenu(renderer.xr.isPresenting);
   showOverlay(frame);
@@ -191,10 +195,14 @@ function show({ world, isTerrainComplete }) {
   Object.assign($('fuel'), { max: Math.max($('fuel').max, world.fuel), value: world.fuel, hidden: world.fuel >= $('fuel').max });
 
   const [{ aim }, body] = [world, aimed()];
-  const label = body?.type ?? content.structures[body?.item]?.name ?? content.items[body?.item] ?? aim?.label;
-  const refusal = world.site && world.site.refusal !== 'None' && reasonOf(world.site.refusal);
-  write('target', [label, ...(body && look.notesOf?.(body)) ?? [], refusal].filter(Boolean).join(', '));
-  showRules(world, world.target?.isPlayer ? world.target.name ?? 'a player' : label);
+  const player = world.target?.isPlayer ? world.target.name ?? 'a player' : undefined;
+  const label = player ?? body?.type ?? content.structures[body?.item]?.name ?? content.items[body?.item] ?? aim?.label;
+  const thing = player ? undefined : body;
+  const owned = thing?.owner ? `${label} of ${thing.owner}` : label;
+  write('target', [owned, ...(thing && look.notesOf?.(thing)) ?? []].filter(Boolean).join(', '));
+  const advice = selected() ? '' : 'You carry nothing. Dig or harvest with X; I lists what you can make.';
+  write('hint', world.site?.problem ? `Build: ${world.site.problem}` : advice);
+  showRules(world, label);
   marker.visible = aim !== null;
   if (!aim) return;
   marker.position.fromArray(aim.place);

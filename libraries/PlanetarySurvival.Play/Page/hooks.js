@@ -10,6 +10,7 @@ import own from './look.js';
  * @property {(figure: any, body: any) => void} [animate] Called for each frame and each standard shape.
  * @property {(body: any) => any[]} [notesOf] What follows the name of the body at the crosshair.
  * @property {(command: string, aimed: any, selected: any) => boolean} [command] True if it has handled 'dig', 'use' or 'strike'.
+ * @property {(action: string, refusal: string) => string | undefined} [explain] Why the game has refused its action, and the way on.
  */
 
 /** @type {Look} */

@@ -17,6 +17,13 @@ export function turn(left, up) {
   pitch = THREE.MathUtils.clamp(pitch + up, -1.5, 1.5);
 }
 
+// Whether the focused control needs a key for itself.
+function isForControl({ target, code }) {
+  if (target.matches('input')) return code !== 'Escape' || !target.closest('.dialog');
+  if (target.matches('select')) return code !== 'Escape';
+  return target.matches('button, .dialog *') && ['Enter', 'Space'].includes(code);
+}
+
 // Calls changed when the held keys change, and an entry of commands for a key press or click.
 export function listen(commands, changed) {
   const { dig, use, take, drop, select, step, chat, crafting, help, open, strike, mend, players, close, actions, components } = commands;
@@ -29,8 +36,7 @@ export function listen(commands, changed) {
     changed();
   };
   addEventListener('keydown', event => {
-    if (event.target.matches('input') || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
-    if (event.target.matches('button') && ['Enter', 'Space'].includes(event.code)) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || isForControl(event)) return;
     held.add(event.code);
     changed();
     if (keys[event.code]) event.preventDefault();

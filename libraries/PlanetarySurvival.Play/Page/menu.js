@@ -16,7 +16,7 @@ camera.add(Object.assign(board, { visible: false, renderOrder: 2 }).translateZ(-
 
 let [panel, index, drawn] = [undefined, 0, ''];
 
-const buttons = () => (openPanel() ? [...$(openPanel()).querySelectorAll('button')].filter(button => !button.disabled) : []);
+const buttons = () => (openPanel() ? [...$(openPanel()).querySelectorAll('button')] : []);
 const focused = () => buttons()[Math.min(index, buttons().length - 1)];
 
 export const moveFocus = by => (index = THREE.MathUtils.euclideanModulo(buttons().indexOf(focused()) + by, buttons().length || 1));
@@ -38,13 +38,14 @@ export function showMenu(isVisible) {
 
   pen.clearRect(0, 0, PIXELS, PIXELS);
   rows.forEach((row, i) => {
-    drawBox(row.firstChild.textContent, 0, PIXELS, i, '#10161fee');
+    drawBox('', 0, PIXELS, i, '#10161fee');
     let right = PIXELS;
     for (const button of [...row.querySelectorAll('button')].reverse()) {
       const width = pen.measureText(button.textContent).width + 24;
       right -= width + 6;
-      drawBox(button.textContent, right, width, i, button === focus ? '#d8873d' : button.disabled ? '#39414d' : '#3d7dd8');
+      drawBox(button.textContent, right, width, i, button === focus ? '#d8873d' : button.ariaDisabled ? '#39414d' : '#3d7dd8');
     }
+    drawBox(row.firstChild.textContent, 0, right, i, '#0000');
   });
   texts.forEach((text, i) => drawBox(text, 0, PIXELS, PANEL_ROWS + 1 + i, '#10161f99'));
   map.needsUpdate = true;

@@ -7,12 +7,20 @@ import { OPUS, audio, voiceStream } from './voices.js';
 const SPEECH_LEVEL = 0.006;
 const SPEECH_TAIL_MICROSECONDS = 400_000;
 
+// By the names of getUserMedia's errors.
+const PROBLEMS = {
+  NotAllowedError: 'the browser does not allow it. Allow it in the settings beside the address, then press N.',
+  NotFoundError: 'none is connected. Connect one, then press N.',
+  NotReadableError: 'another program uses it. Close that, then press N.',
+};
+
 let stop, isStarting;
 
 export const isMicrophoneOn = () => stop !== undefined;
 
 export async function toggleMicrophone() {
   if (stop) return turnOff();
+  if (!('AudioEncoder' in window)) return addLine('This browser has no WebCodecs. Use a current one to talk.');
   if (!voiceStream) return addLine('This game has no voice. It needs a stream: game.Stream(1, 2000, 30, 4).');
   if (isStarting) return;
 
@@ -20,7 +28,7 @@ export async function toggleMicrophone() {
   try {
     stop = await record(voiceStream);
   } catch (problem) {
-    addLine(`The microphone did not start: ${problem.message}`);
+    addLine(`The microphone did not start: ${PROBLEMS[problem.name] ?? problem.message}`);
   }
   isStarting = false;
   show();
@@ -47,7 +55,7 @@ async function record({ bytesPerSecond, framesPerSecond }) {
       if (chunk.timestamp < speaksUntil) send('voice', { frame: btoa(String.fromCharCode(...frame)) });
     },
     error: problem => {
-      addLine(`The microphone has stopped: ${problem.message}`);
+      addLine(`The microphone has stopped: ${problem.message} Press N to turn it on again.`);
       turnOff();
     },
   });

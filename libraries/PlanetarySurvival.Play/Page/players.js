@@ -1,74 +1,100 @@
-// The panel for trading, the microphone, blocking, reporting, and the return to the spawn.
-import { addLine, unitsPerSize, write } from './hud.js';
+// The panel for trading, friends, blocking, reporting, the microphone, and the return to the spawn.
+import { showAccount } from './account.js';
+import { addLine, write } from './hud.js';
+import { belongings } from './inventory.js';
 import { send } from './link.js';
 import { isMicrophoneOn, toggleMicrophone } from './microphone.js';
-import { button, fillPanel, heading, openPanel, row } from './panels.js';
+import { name as ownName } from './names.js';
+import { ask, button, fillPanel, heading, openPanel, row, togglePanel } from './panels.js';
+import { limitTerms, terms, tradeButtons, tradeRows } from './trade.js';
 
-const OFFER_MILLISECONDS = 10_000;
-const SIZES = [1, 2, 5, 10, 20, 50];
-const NEAREST_MAX = 5;
-const SPEAKERS_MAX = 5;
+/** @typedef {{ id?: string, name: string }} Player Of a friend or blocked player who is far away, only the name is known. */
 
-const [given, asked] = [{ item: 0, size: 1 }, { item: 0, size: 1 }];
-let [offers, blocked, speakers] = [[], [], []];
-let returning = { until: 0 };
+const SPEAKERS_MAX = 20;
+const REASONS = ['Insults', 'Spam', 'Cheating', 'Griefing', 'Offensive name'];
 
-const describe = ({ item, size }, content) => (size ? `${size * unitsPerSize(item)} ${content.items[item]}` : 'nothing');
-const after = (list, value) => list[(list.indexOf(value) + 1) % list.length];
-const trade = (target, mine, theirs = { item: 0, size: 0 }) =>
-  send('action', { kind: 'Trade', target, number: mine.item, size: mine.size, asked: theirs.item, askedSize: theirs.size });
+/** @type {Map<string, Player>} By name. While the panel is open, it only grows at its end, so no row moves under the pointer. */
+const listed = new Map();
 
-export const takeBlocked = ({ names }) => (blocked = names);
+/** @type {Set<string>} The ids of the players whose report is open or stored. */
+const reported = new Set();
+
+/** @type {Player[]} */
+let speakers = [];
+
+/** @type {{ blocked: string[], friends: string[] }} */
+let lists = { blocked: [], friends: [] };
+let returning = { isAccepted: false, until: 0 };
+
+export const takeLists = message => (lists = message);
 export const takeSpeaker = ({ player, name }) =>
   (speakers = [{ id: player, name }, ...speakers.filter(other => other.name !== name)].slice(0, SPEAKERS_MAX));
 export const takeReturning = ({ isAccepted, seconds }) => (returning = { isAccepted, until: performance.now() + 1000 * seconds });
-export const endReturning = () => (returning = { until: 0 });
+export const endReturning = () => (returning = { isAccepted: false, until: 0 });
 
-export function takeOffer(offer, content) {
-  const [gives, asks] = [describe(offer.given, content), describe(offer.asked, content)];
-  offers = offers.filter(({ player }) => player !== offer.player);
-  if (offer.isDone) return addLine(`${offer.name} gave you ${gives}${offer.asked.size ? ` for ${asks}` : ''}.`);
-  offers.push({ ...offer, text: `${gives} for ${asks}`, until: performance.now() + OFFER_MILLISECONDS });
-  addLine(`${offer.name} offers ${gives} for ${asks}. Accept it under Players (P).`);
+/** @param {{ player: string, isStored: boolean, text: string }} result */
+export function takeReported({ player, isStored, text }) {
+  if (!isStored) reported.delete(player);
+  addLine(text);
 }
 
-export function showPlayers({ inventory, others, feet }, content, ownName) {
+export function togglePlayers() {
+  listed.clear();
+  togglePanel('players');
+  if (openPanel()) send('lists');
+}
+
+export function showPlayers({ others, feet, offers }, content) {
   const seconds = Math.max(0, Math.ceil((returning.until - performance.now()) / 1000));
-  const wait = !seconds ? '' : returning.isAccepted ? `Returning to the spawn in ${seconds} s` : `You can return again in ${seconds} s`;
-  write('countdown', returning.isAccepted ? wait : '');
+  const wait = seconds > 0 && `${returning.isAccepted ? 'Returning to the spawn' : 'You can return again'} in ${seconds} s`;
+  write('countdown', (returning.isAccepted && wait) || '');
   if (openPanel() !== 'players') return;
 
-  const [carried, items] = [inventory, content.items].map(list => Object.keys(list).map(Number));
-  if (!carried.includes(given.item)) given.item = carried[0];
-  offers = offers.filter(({ until }) => until > performance.now());
+  limitTerms(content);
   const metres = ({ body }) => Math.hypot(...feet.map((coordinate, axis) => coordinate - body[axis]));
-  const near = others.filter(({ name }) => name).sort((a, b) => metres(a) - metres(b)).slice(0, NEAREST_MAX)
-    .map(({ id, name }) => ({ id, name })).sort((a, b) => a.name.localeCompare(b.name));
-  const far = [...new Set([...speakers.map(({ name }) => name), ...blocked])]
-    .filter(name => name !== ownName && !near.some(other => other.name === name)).sort();
+  const inSight = others.filter(({ name }) => name).sort((a, b) => metres(a) - metres(b));
+  for (const { id, name } of [...inSight, ...speakers, ...[...lists.friends, ...lists.blocked].map(name => ({ name }))])
+    if (name !== ownName && !listed.get(name)?.id) listed.set(name, { id, name });
 
-  const canGive = given.item !== undefined;
-  const choice = (label, goods, list) => row(label, describe(goods, content),
-    button('Other item', () => (goods.item = after(list, goods.item))), button('Other amount', () => (goods.size = after(SIZES, goods.size))));
-  const block = name => button(blocked.includes(name) ? 'Unblock' : 'Block', () => send('block', { name, isBlocked: !blocked.includes(name) }));
-  const report = id => button('Report', () => send('report', { player: id }), id !== undefined);
-  const accept = offer => {
-    offers = offers.filter(other => other !== offer);
-    trade(offer.player, offer.asked, offer.given);
-  };
-  fillPanel('players', [given, asked, carried, offers, near, far, blocked, wait, isMicrophoneOn()], () => [
-    heading('Trade, within 2.5 m'),
-    ...offers.map(offer => row(offer.name, `offers ${offer.text}`, button('Accept', () => accept(offer)))),
-    canGive ? choice('You give', given, carried) : row('You carry nothing to give', ''),
-    choice('An offer asks for', asked, items),
+  const near = inSight.filter(other => metres(other) <= content.tradeMetres).map(({ name }) => name).sort();
+  const state = [terms, belongings.items, offers, [...listed.values()], near, lists, [...reported], wait, isMicrophoneOn()];
+  fillPanel('players', state, () => [
+    row(wait || `You are ${ownName}`, '',
+      button(`Turn microphone ${isMicrophoneOn() ? 'off' : 'on'}`, toggleMicrophone, false, 'microphone'),
+      button('Return to spawn', confirmReturn, wait), button('Other name', () => showAccount())),
+    heading(`Trade, within ${content.tradeMetres} m`),
+    ...tradeRows(offers, content),
     heading('Players'),
-    ...near.map(({ id, name }) =>
-      row(name, '', button('Give', () => trade(id, given), canGive), button('Offer', () => trade(id, given, asked), canGive),
-        block(name), report(id))),
-    ...far.map(name => row(name, '', block(name), report(speakers.find(other => other.name === name)?.id))),
-    heading('Voice'),
-    row(`Your microphone is ${isMicrophoneOn() ? 'on' : 'off'}`, '', button(isMicrophoneOn() ? 'Turn off' : 'Turn on', toggleMicrophone)),
-    heading('Stuck?'),
-    row(wait, '', button('Return to spawn', () => send('return'), !seconds)),
+    listed.size === 0 && row('', 'Nobody is in sight. A second tab is a second player.'),
+    ...[...listed.values()].map(other => {
+      const problem = !near.includes(other.name) && `${other.name} is too far away; go within ${content.tradeMetres} m`;
+      return row(other.name, '', ...tradeButtons(other, problem, content), friendButton(other), blockButton(other), reportButton(other));
+    }),
   ]);
+}
+
+const confirmReturn = () =>
+  ask('Return to the spawn?', 'You keep what you carry, but have to walk back.', { Return: () => send('return') });
+
+/** @param {Player} player */
+function friendButton({ name }) {
+  const change = isFriend => () => send('befriend', { name, isFriend });
+  const confirm = () =>
+    ask(`Add ${name} as a friend?`, 'A friend can empty your storages, use your machines and build on your base.', { Add: change(true) });
+  return lists.friends.includes(name) ? button('Unfriend', change(false), false, 'Friend') : button('Friend', confirm);
+}
+
+/** @param {Player} player */
+function blockButton({ name }) {
+  const isBlocked = lists.blocked.includes(name);
+  return button(isBlocked ? 'Unblock' : 'Block', () => send('block', { name, isBlocked: !isBlocked }), false, 'Block');
+}
+
+/** @param {Player} player */
+function reportButton({ id, name }) {
+  const report = reason => () =>
+    (send('report', { player: id, reason }) ? reported.add(id) : addLine('The report was not sent, because you are not connected.'));
+  const confirm = () => ask(`Why do you report ${name}?`, 'The operators get the reason and the chat that you have received.',
+    Object.fromEntries(REASONS.map(reason => [reason, report(reason)])));
+  return button('Report', confirm, id ? reported.has(id) && `you have reported ${name}` : `${name} must be in sight or have spoken`);
 }

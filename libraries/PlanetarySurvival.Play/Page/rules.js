@@ -1,7 +1,7 @@
 // What any game shows without code of its own: the components of the player and of its target, and a panel with the actions.
-import { $, element, write } from './hud.js';
+import { $, element } from './hud.js';
 import { send } from './link.js';
-import { button, fillPanel, heading, openPanel, row, showPanel } from './panels.js';
+import { button, fillPanel, heading, openPanel, row } from './panels.js';
 
 const entered = new Map();
 let game = { name: '', actions: [] };
@@ -31,15 +31,15 @@ export function showRules(world, nameOfTarget) {
   }
 
   if (openPanel() !== 'actions') return;
-  fillPanel('actions', game, () => [
-    element('h2', { id: 'aimed' }),
+  const title = `Actions, ${target ? `aimed at ${nameOfTarget}` : 'without a target'}`;
+  fillPanel('actions', [game, title, [...entered]], () => [
+    heading(title),
     ...game.actions.flatMap(({ name, fields }) => [
       row(name, '', button('Perform', () => perform(name, target, Object.fromEntries(fields.map(one => [one.name, valueOf(name, one)]))))),
       ...fields.map(field => row('', field.name, control(name, field))),
     ]),
     game.actions.length === 0 && row('', `${game.name} has no actions.`),
   ]);
-  write('aimed', `Actions, ${target ? `aimed at ${nameOfTarget}` : 'without a target'}`);
 }
 
 const line = ([name, fields]) => row(name, Object.entries(fields).map(([field, value]) => `${field} = ${value}`).join(', '));
@@ -52,11 +52,8 @@ function control(action, field) {
   const keep = value => entered.set(`${action} ${field.name}`, value);
   const ariaLabel = `${action} ${field.name}`;
   if (choices.length > 0) {
-    const choice = button(valueOf(action, field), () => {
-      keep(choices[(choices.indexOf(valueOf(action, field)) + 1) % choices.length]);
-      choice.textContent = valueOf(action, field);
-    });
-    return Object.assign(choice, { ariaLabel });
+    const next = () => keep(choices[(choices.indexOf(valueOf(action, field)) + 1) % choices.length]);
+    return Object.assign(button(valueOf(action, field), next, false, ariaLabel), { ariaLabel });
   }
 
   return element('input', {
@@ -65,6 +62,5 @@ function control(action, field) {
     placeholder: field.type,
     maxLength: 100,
     oninput: event => keep(event.target.value),
-    onkeydown: event => event.key === 'Escape' && showPanel(),
   });
 }

@@ -5,7 +5,11 @@ import { scene } from './stage.js';
 
 const [FITS, REFUSED] = ['#58c77a', '#e5484d'];
 const paint = new THREE.MeshLambertMaterial({ vertexColors: true });
-const glass = new THREE.MeshBasicMaterial({ transparent: true, opacity: 0.45, depthWrite: false });
+
+// The offset keeps a preview from flickering on a piece that is already there.
+const glass = new THREE.MeshBasicMaterial({
+  transparent: true, opacity: 0.45, depthWrite: false, polygonOffset: true, polygonOffsetFactor: -1, polygonOffsetUnits: -1,
+});
 
 export const batches = new THREE.Group();
 export const preview = new THREE.Mesh(undefined, glass);
@@ -62,6 +66,6 @@ export function showSite(site, content) {
     preview.geometry.dispose();
     preview.geometry = geometryOf(kind.boxes);
   }
-  glass.color.set(site.refusal === 'None' ? FITS : REFUSED);
+  glass.color.set(site.problem ? REFUSED : FITS);
   place(preview, site.placement);
 }

@@ -7,6 +7,15 @@ import { BALL, BOX, LIMB, part, place, stretch } from './shapes.js';
 // Health.Full and Breath.Seconds of the game.
 const [HEALTH_MAX, OXYGEN_MAX] = [100, 30];
 const CAUSES = { Drowning: 'You drowned', Fall: 'You fell to your death', Bite: 'A crawler killed you' };
+const REFUSALS = {
+  'Quarry Nothing': 'this outcrop is spent; find another, or wait until its ore has grown back',
+  'Quarry Impossible': 'that is no outcrop; aim at a rock with ore',
+  'Attack Impossible': 'only creatures can be attacked; aim at a crawler',
+  'Heal Nothing': 'you are not hurt; keep the bandage for later',
+  'Heal NotCarried': 'you have no bandage; craft one from soil (I)',
+  'UseDoor Impossible': 'that is no door; aim at one',
+  'UseDoor NotOwner': 'you have no key; ask its builder to add you as a friend (P)',
+};
 const [SHELL, LEG, EYE] = ['#5b2a33', '#241a1e', '#ffb43b'];
 const ORES = { Iron: '#b5562b', Copper: '#2fb597', Coal: '#17171a' };
 
@@ -31,6 +40,7 @@ export default {
   figureOf: ({ type }) => type === 'crawler' && new Crawler(),
   animate: (figure, body) => (oreOf(body) ? showOre : swingDoor)(figure, body),
   notesOf: body => [healthOf(body), (doorOf(body) ?? oreOf(body))?.toLowerCase()],
+  explain: (action, refusal) => REFUSALS[`${action} ${refusal}`],
   command(command, aimed, selected) {
     const door = doorOf(aimed);
     const turn = (state, label) => perform('UseDoor', aimed, { State: door === state ? 'Closed' : state }, label);

@@ -54,6 +54,10 @@ internal sealed class PlayPage(IPage page)
 
     public async Task<string> TextAsync(string selector) => await page.Locator(selector).TextContentAsync() ?? "";
 
+    /// <summary>The button of a panel, in the row that has a text.</summary>
+    public ILocator Button(string panel, string row, string label) =>
+        page.Locator($"{panel} p", new() { HasText = row }).GetByRole(AriaRole.Button, new() { Name = label, Exact = true });
+
     public Task UntilDrawnAsync() => Expect(page.Locator("#view")).ToHaveAttributeAsync("aria-busy", "false", new() { Timeout = 120_000 });
 
     public Task<double[]> FeetAsync() => ReadAsync<double[]>("feet.toArray()");
@@ -61,6 +65,10 @@ internal sealed class PlayPage(IPage page)
     public Task<double[]> PlayAreaAsync() => ReadAsync<double[]>("rig.getWorldPosition(new Vector3()).sub(centre).toArray()");
 
     public Task<string[]> DrawnNamesAsync() => ReadAsync<string[]>("[...avatars.values()].map(avatar => avatar.label?.name ?? '')");
+
+    /// <summary>The height of the first name tag, in the pixels that are drawn.</summary>
+    public Task<double> NameTagPixelsAsync() =>
+        ReadAsync<double>("[...avatars.values()][0].label.scale.y * camera.projectionMatrix.elements[5] * view.height / 2");
 
     /// <summary>Turns to the nearest entity that has a label. True if the page showed one of this type as the target before that.</summary>
     public Task<bool> AimAtEntityAsync(string type) => AimAsync("label", type);

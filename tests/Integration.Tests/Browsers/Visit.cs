@@ -22,7 +22,7 @@ public sealed class Visit : IAsyncDisposable
 
     /// <summary>Opens an address; more than one page of the same visitor share cookies and storage.</summary>
     public static async Task<Visit> OpenAsync(
-        IBrowser browser, Uri address, BrowserNewContextOptions? options = null, string? script = null)
+        IBrowser browser, Uri address, BrowserNewContextOptions? options = null, string? script = null, Func<IRoute, Task>? serve = null)
     {
         options ??= new();
         options.ViewportSize ??= new() { Width = 1366, Height = 768 };
@@ -34,6 +34,9 @@ public sealed class Visit : IAsyncDisposable
 
         if (script is not null)
             await context.AddInitScriptAsync(script);
+
+        if (serve is not null)
+            await context.RouteAsync("**/*", serve);
 
         var page = await context.NewPageAsync();
         var visit = new Visit(context, page);
