@@ -25,7 +25,7 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
     protected override MeshApplication Application => mesh;
 
     [Fact]
-    public async Task A_newcomer_walks_over_a_border_digs_survives_the_kill_of_its_server_with_an_SDK_player_and_sees_the_hole_again()
+    public async Task A_newcomer_chats_crosses_a_border_builds_a_house_digs_crafts_a_spear_and_keeps_all_when_its_server_is_killed()
     {
         await using var visit = await Visit.OpenAsync(
             await chromium.GetAsync(), new Uri(Address, "/?quality=low"), new() { ViewportSize = new() { Width = 640, Height = 400 } },
@@ -40,12 +40,21 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
             player.WayToBorderAsync, "a transfer over a border",
             async () => await page.Locator("#changes .transfer").CountAsync() > 0 && await player.TextAsync("#region") != region);
 
+        var house = new House(mesh, page, name);
+        await house.BuildAsync();
+        var home = await player.TextAsync("#region");
+        await house.GoToHollowAsync();
+        await CraftSpearAsync(page, player);
+
+        await house.GoToHillAsync();
+        await Expect(page.Locator("#region")).ToHaveTextAsync(home);
+        await page.EvaluateAsync("import('/keyboard.js').then(({ turn }) => turn(0, 1))");
         await player.LookDownAsync();
         var place = await player.RestAsync();
         var before = await player.DrawnGroundAsync(place);
         await page.Mouse.DownAsync();
         await page.Mouse.UpAsync();
-        await Expect(page.Locator("#lines")).ToContainTextAsync("Dig: gained");
+        await Expect(page.Locator("#lines li").Last).ToContainTextAsync("Dig: gained");
         await Wait.UntilAsync(async () => await player.DrawnGroundAsync(place) < before - 0.5, "the hole is drawn");
         await player.RestAsync();
         var (hole, carried) = (await player.DrawnGroundAsync(place), await player.TextAsync("#slots"));
@@ -76,8 +85,11 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
         Assert.Equal(after.Disconnects, (await mesh.MeshAsync()).Disconnects);
 
         // The reload starts a new client, which knows only what the new server tells it.
+        await house.GoUpstairsAsync();
         await page.ReloadAsync();
         await player.UntilDrawnAsync();
+        await house.AssertWholeAsync();
+        await house.GoToHillAsync();
         await Wait.UntilAsync(async () => Math.Abs(await player.DrawnGroundAsync(place) - hole) < 0.01, "the same hole is drawn again");
         Assert.Equal((name, carried), (await player.TextAsync("#name"), await player.TextAsync("#slots")));
         await page.ScreenshotAsync(new() { Path = Path.Combine(AppContext.BaseDirectory, "play.png") });
@@ -110,7 +122,7 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
     [InlineData(Login, "{}", "must be a login")]
     [InlineData(",\"viewMetres\":25", "", "viewMetres")]
     [InlineData("\"viewMetres\":25", "\"viewMetres\":1", "25 to 10,000 m")]
-    [InlineData("tester", "x", "3 to 32")]
+    [InlineData("tester", "Anna Lee", "You cannot play as \"Anna Lee\". The name must have 3 to 32")]
     public async Task A_bad_login_is_answered_with_its_cause(string part, string replacement, string cause)
     {
         using var socket = Socket();
@@ -139,6 +151,25 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
         await walker.UntilAsync(_ => heard.Contains((name, "hi")), "hears the browser's player");
         await walker.UntilAsync(client => client.Say("<b>hello</b>"), "answers");
         await Expect(page.Locator("#lines")).ToContainTextAsync("neighbour: <b>hello</b>");
+    }
+
+    /// <summary>The player digs through the soil, and crafts with the keyboard alone.</summary>
+    private static async Task CraftSpearAsync(IPage page, PlayPage player)
+    {
+        await page.EvaluateAsync("import('/keyboard.js').then(({ turn }) => turn(0, -3))");
+        for (var digs = 1; digs <= 3; digs++)
+        {
+            await player.RestAsync();
+            await page.Keyboard.PressAsync("x");
+            await Expect(page.Locator("#lines li", new() { HasText = "Dig: gained" })).ToHaveCountAsync(digs);
+        }
+
+        await page.Keyboard.PressAsync("i");
+        await Expect(page.Locator("#crafting")).ToContainTextAsync("knap a spear 16 stone");
+        foreach (var key in (string[])["Tab", "Tab", "Tab", "Enter", "Escape"])
+            await page.Keyboard.PressAsync(key);
+        await Expect(page.Locator("#lines")).ToContainTextAsync("Craft: gained 1 spear");
+        await Expect(page.Locator("#slots")).ToContainTextAsync("spear");
     }
 
     /// <summary>An SDK player spawns in the browser's region, drops into the hole and gathers, so that it differs from its saved row.</summary>

@@ -1,20 +1,13 @@
 using Microsoft.Playwright;
-using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.Browsers;
 
-/// <summary>Building in the browser, on a real mesh. Places are metres right, up and forward from the first foundation.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
-[Trait("Tier", "2")]
-public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
+/// <summary>Builds two storeys in the browser, on a real mesh. Places are metres right, up and forward from the first foundation.</summary>
+internal sealed class House(MeshApplication mesh, IPage page, string name)
 {
-    private const string Name = "carpenter";
-
     /// <summary>Level ground without trees, which is safe from crawlers and which no other test walks over.</summary>
     private const double SiteX = 54, SiteZ = -90;
 
@@ -23,53 +16,52 @@ public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
         ("doorway", 0, -2), ("window", 4, -2), ("wall", 6, 0), ("window", 6, 4), ("wall", 4, 6), ("wall", 0, 6), ("window", -2, 4), ("wall", -2, 0),
     ];
 
-    private IPage _page = null!;
-    private PlayPage _player = null!;
+    private readonly PlayPage _player = new(page);
     private double[] _grid = [];
 
-    protected override MeshApplication Application => mesh;
-
-    [Fact]
-    public async Task A_newcomer_fells_a_tree_and_builds_two_storeys_that_are_still_there_after_the_server_is_killed()
+    /// <summary>An operator grants the wood of all trees but one, and teleports the player instead of its walks.</summary>
+    public async Task BuildAsync()
     {
-        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
-        await gateway.CreateAccountAsync(Name, Walker.Password);
-        await Spawn.At(SiteX, SiteZ - 3.5).SaveAsync(mesh, Name);
-        await mesh.OpsAsync("give", Name, "100 wood", "--key", "timber", "--wait", "0");
-        await using var visit = await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), Name, 480, 300);
-        (_page, _player) = (visit.Page, new PlayPage(visit.Page));
-        await _player.RestAsync();
-
+        await mesh.OpsAsync("give", name, "100 wood", "--key", "timber", "--wait", "0");
+        await GoAsync(Ground(SiteX, SiteZ - 3.5));
         await LayFoundationsAsync();
         await FellTreeAsync();
         await BuildStoreysAsync();
+    }
 
-        await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
-        var server = await _player.TextAsync("#server");
-        var killed = mesh.Signal(server, "KILL");
-        await Expect(_page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
+    /// <summary>Ground in the house's region. It is high enough above that region's lower boundary for one whole dig.</summary>
+    public Task GoToHillAsync() => GoAsync(Ground(5, -82));
 
-        // A new login has nothing but what the next server sends.
-        await _page.ReloadAsync();
+    /// <summary>Ground that is far enough below a boundary to dig down to the stone.</summary>
+    public Task GoToHollowAsync() => GoAsync(Ground(60, -112));
+
+    public Task GoUpstairsAsync() => GoAsync(2, 3, 2.5);
+
+    /// <summary>Checks that the player stands upstairs in the whole house, and has the rest of the wood.</summary>
+    public async Task AssertWholeAsync()
+    {
         Assert.InRange(MetresTo(await _player.RestAsync(), 2, 3, 2.5), 0, 0.1);
-        await Expect(_page.Locator("#slots li", new() { HasText = " wood" }).First).ToContainTextAsync("\n11");
+        await Expect(page.Locator("#slots li", new() { HasText = " wood" }).First).ToContainTextAsync("\n11");
         foreach (var (kind, count) in ((string, int)[])[("foundation", 4), ("wall", 7), ("window", 8), ("floor", 3), ("roof", 4)])
             await Wait.UntilAsync(async () => (await _player.SceneryAsync(kind)).Length == count, $"the house has each {kind}");
+    }
 
-        await _page.GotoAsync("about:blank");
-        await mesh.UntilHealthyAgainAsync(server, killed);
-        await mesh.UntilAsync(now => now.Players == 0 && now.Servers.Count(one => one is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
+    private static double[] Ground(double x, double z)
+    {
+        var place = Spawn.At(x, z).Place.RelativeTo(default);
+        return [place.X, place.Y, -place.Z];
     }
 
     private async Task LayFoundationsAsync()
     {
-        await Expect(_page.Locator("#slots")).ToContainTextAsync("foundation");
+        await Expect(page.Locator("#slots")).ToContainTextAsync("foundation");
         await _player.SelectAsync("foundation");
-        var ground = Spawn.At(SiteX, SiteZ).Place.RelativeTo(default);
-        await _player.LookAtAsync([ground.X, ground.Y, -ground.Z]);
+        var ground = Ground(SiteX, SiteZ);
+        await _player.LookAtAsync(ground);
         await _player.RestAsync();
         await Wait.UntilAsync(
-            async () => (_grid = await _player.PreviewAsync()) is [var x, _, var z, ..] && Math.Abs(x - ground.X) + Math.Abs(z + ground.Z) < 0.2,
+            async () => (_grid = await _player.PreviewAsync()) is [var x, _, var z, ..]
+                && Math.Abs(x - ground[0]) + Math.Abs(z - ground[2]) < 0.2,
             "the foundation fits");
         await PlaceAsync("foundation", 0, 0, 0, aims: false);
         await GoAsync(1.5, 0, 1.5);
@@ -82,9 +74,9 @@ public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
         var tree = (await _player.SceneryAsync("pine"))[0];
         await GoAsync([tree[0] + 2, tree[1] + 1, tree[2]]);
         await _player.LookAtAsync([tree[0], tree[1] + 1.5, tree[2]]);
-        await Expect(_page.Locator("#target")).ToContainTextAsync("pine");
-        await _page.Keyboard.PressAsync("x");
-        await Expect(_page.Locator("#lines")).ToContainTextAsync("Harvest: gained 24 wood");
+        await Expect(page.Locator("#target")).ToContainTextAsync("pine");
+        await page.Keyboard.PressAsync("x");
+        await Expect(page.Locator("#lines")).ToContainTextAsync("Harvest: gained 24 wood");
         await Wait.UntilAsync(async () => !(await _player.SceneryAsync("pine"))[0].SequenceEqual(tree), "the tree is gone");
     }
 
@@ -98,7 +90,7 @@ public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
         await GoAsync(5.4, 0, -1.4);
         await PlaceAsync("stairs", 4, 0, 0, aimZ: 1);
 
-        await GoAsync(2, 3, 2.5);
+        await GoUpstairsAsync();
         foreach (var (i, (_, x, z)) in Sides.Index())
             await PlaceAsync(i is 2 or 4 or 7 ? "wall" : "window", x, 3, z);
         foreach (var (x, z) in ((int, int)[])[(0, 0), (4, 0), (0, 4), (4, 4)])
@@ -114,7 +106,7 @@ public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
             await _player.LookAtAsync(At(x, y + (x % 4 == 0 && z % 4 == 0 ? 0 : 1.5), z + aimZ));
         await Wait.UntilAsync(
             async () => await _player.PreviewAsync() is [_, ..] preview && MetresTo(preview, x, y, z) < 0.1, $"the {kind} fits at {x}, {y}, {z}");
-        await _page.Keyboard.PressAsync("c");
+        await page.Keyboard.PressAsync("c");
         await Wait.UntilAsync(async () => (await _player.SceneryAsync(kind)).Length > count, $"the {kind} at {x}, {y}, {z} is built");
     }
 
@@ -122,7 +114,7 @@ public sealed class HouseTests(MeshApplication mesh, Chromium chromium) : Phase
 
     private async Task GoAsync(double[] place)
     {
-        await mesh.OpsAsync("teleport", Name, WorldPosition.FromMetres(place[0], place[1], -place[2]).ToString());
+        await mesh.OpsAsync("teleport", name, WorldPosition.FromMetres(place[0], place[1], -place[2]).ToString());
         await Wait.UntilAsync(
             async () => await _player.FeetAsync() is var feet && Math.Abs(feet[0] - place[0]) + Math.Abs(feet[2] - place[2]) < 0.3, "the player is there");
         await _player.RestAsync();
