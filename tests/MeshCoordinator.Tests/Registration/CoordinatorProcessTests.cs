@@ -67,7 +67,9 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         var heartbeat = servers[1].Heartbeat();
         (heartbeat.MapRevision, heartbeat.MapMark) = (before.Revision, before.Mark);
         var news = default(Wire.MeshMap);
-        await Wait.UntilAsync(async () => (news = (await cluster.Client(next).HeartbeatAsync(heartbeat)).Map) is not null, "there is something new");
+        await Wait.UntilAsync(
+            async () => (news = (await cluster.Client(await cluster.LeaderAsync()).HeartbeatAsync(heartbeat)).Map) is not null,
+            "whoever leads by now has something new");
         Assert.Equal(before.Revision, news!.Since);
         await StopAsync(servers);
     }
