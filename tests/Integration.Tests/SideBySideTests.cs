@@ -14,6 +14,7 @@ namespace PlanetarySurvival.Integration.Tests;
 public sealed class SideBySideTests(Chromium chromium)
 {
     [Fact]
+    [Trait("Run", "Soak")]
     public async Task A_full_mesh_and_a_portable_one_run_side_by_side_and_leave_nothing_behind()
     {
         var first = new MeshApplication { Servers = 1, HasOneCoordinator = true };

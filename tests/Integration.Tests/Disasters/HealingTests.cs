@@ -22,6 +22,7 @@ public sealed class HealingTests : IAsyncDisposable
     public HealingTests() => _mesh = new() { HasOneCoordinator = true, HasPlay = false, Lease = null, Customize = _builds.Use };
 
     [Fact]
+    [Trait("Run", "Soak")]
     public async Task After_the_rollback_of_a_build_that_ran_everywhere_everybody_plays_again()
     {
         _mesh.Lease = Soak.IsOn ? null : TimeSpan.FromSeconds(3);

@@ -19,6 +19,7 @@ public sealed class WrongClockTests : IAsyncDisposable
     public WrongClockTests() => _mesh = new() { Servers = 2, HasOneCoordinator = true, HasPlay = false, Customize = UseClocks };
 
     [Fact]
+    [Trait("Run", "Soak")]
     public async Task No_wrong_clock_deletes_an_item_drop_and_a_long_gap_waits_for_an_operator()
     {
         SystemPart.RequireLinux();
