@@ -26,7 +26,7 @@ internal static class BuildingFigures
     private static readonly GameDefinition Game = new(new InlineGame(game => game.Content(Town.Content)));
     private static readonly PieceGrid Grid = Town.GridAt(GameRig.Planet, Place, Place);
 
-    public static Figure[] Measure() => [.. Steps(), .. Download(), .. Ticks()];
+    public static Figure[] Measure() => [.. Steps(), .. Download(), Frames(bases: 0), Frames(bases: 7), .. Ticks()];
 
     // Each turns to a new heading twice a second, so it walks into walls, along them and through doorways.
     private static PlayerInput Wander(int player, int tick) =>
@@ -128,6 +128,28 @@ internal static class BuildingFigures
 
             return (count, player.Down.BytesSent, longest);
         }
+    }
+
+    // The batches are looked over after each 8 m and each edit, which are the worst frames.
+    private static Figure Frames(int bases)
+    {
+        using var rig = new LinkRig(GameDefinition.Of<Samples.Survival>());
+        var grids = Enumerable.Range(0, bases).Select(i => Town.GridAt(GameRig.Planet, 400 + 130 * Math.Cos(i * 0.9), 400 + 130 * Math.Sin(i * 0.9)));
+        foreach (var row in Town.Rows(grids.SelectMany(Town.Base)))
+            rig.Servers[0].Simulation.Terrain.TryTake(row.Chunk, row.Stamp, isChange: false, row.Delta);
+        var player = rig.Join(GameRig.Beside(400, 400), NetworkConditions.Named("good"));
+        var (batches, times) = (new SceneryBatches(player.Client), new List<double>());
+        player.Commute(30);
+        player.AfterFrame = () =>
+        {
+            var began = Stopwatch.GetTimestamp();
+            batches.Update();
+            times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
+        };
+        rig.Run(60);
+        times.Clear();
+        rig.Run(60);
+        return new($"batches of a walker beside {bases} bases, tenth worst frame, ms", times.OrderDescending().ElementAt(9));
     }
 
     private static Figure[] Ticks()

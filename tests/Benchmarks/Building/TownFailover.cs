@@ -1,5 +1,4 @@
 using PlanetarySurvival.Benchmarks.Aged;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Integration.Tests.Crashes;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Tests.Pieces;
@@ -23,20 +22,26 @@ internal static class TownFailover
         return [new("a failover's pause without pieces, median, ms", without), new("among the towns, over that", with / without, Max: 1.2)];
     }
 
-    private static async Task<double> PauseAsync(ChunkEdits[] rows)
+    /// <summary>Starts two servers on a world that has these rows.</summary>
+    public static async Task<RunningMesh> StartAsync(ChunkEdits[] rows)
     {
-        await using var mesh = await RunningMesh.StartAsync(ServerPair.Names.Length);
+        var mesh = await RunningMesh.StartAsync(ServerPair.Names.Length);
         await using var database = await mesh.OpenDatabaseAsync();
         object[] columns =
         [
-            Array.ConvertAll(rows, row => (long)row.Chunk.Region(RegionId.LevelMax).Packed),
+            Array.ConvertAll(rows, row => (long)row.Chunk.Region().Packed),
             Array.ConvertAll(rows, row => (long)row.Chunk.Packed), Array.ConvertAll(rows, row => row.Delta!),
         ];
         await database.ChangeRowsAsync(
             "INSERT INTO region_chunks (region, chunk, stamp, delta) SELECT unnest($1), unnest($2), 1, unnest($3)", columns, default);
-        var servers = new ServerPair(mesh);
-        await servers.ReopenAsync();
+        await new ServerPair(mesh).ReopenAsync();
+        return mesh;
+    }
 
+    private static async Task<double> PauseAsync(ChunkEdits[] rows)
+    {
+        await using var mesh = await StartAsync(rows);
+        var servers = new ServerPair(mesh);
         using var crowd = mesh.Begin(Bots, "good", more: ["--behaviours", "dig=1,wander=1"]);
         var kills = new List<(DateTimeOffset At, TimeSpan Regions)>();
         while (kills.Count < Kills)
