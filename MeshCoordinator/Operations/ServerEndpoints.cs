@@ -40,8 +40,8 @@ internal static class ServerEndpoints
         if (!state.Servers.ContainsKey(server) && !state.Drained.Contains(server))
             return Problems.Unknown($"Server '{server}' does not exist. GET /v1/mesh/servers lists the servers.");
 
-        var ready = state.Servers.Values.Where(one => one is { State: ServerState.Ready, Leaving: false } && !state.Drained.Contains(one.Name));
-        if (drained && ready.Select(one => one.Name).SequenceEqual([server]))
+        var ready = state.Servers.Values.Where(one => one is { State: ServerState.Ready, Leaving: false }).Select(one => one.Name);
+        if (drained && ready.Except(state.Drained).SequenceEqual([server]))
         {
             return TypedResults.Problem(
                 $"{server} is the last ready server, so its regions have nowhere to go. Start or undrain another server first.",

@@ -126,13 +126,15 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
         await UntilRowAsync(DrainCommands.Drain, DrainCommands.Undrain, isDrained: false);
         await UntilAllAreReadyAsync();
 
-        var refusal = await _mesh.App.Services.GetRequiredService<CoordinatorCalls>().AskAsync(HttpMethod.Put, "servers/nobody/drain", default);
+        var coordinators = _mesh.App.Services.GetRequiredService<CoordinatorCalls>();
+        var refusal = await coordinators.AskAsync(HttpMethod.Put, "servers/nobody/drain", default);
         Assert.Equal((false, "Server 'nobody' does not exist. GET /v1/mesh/servers lists the servers."), refusal);
 
         Task UntilRowAsync(string enabled, string disabled, bool isDrained) => _mesh.App.ResourceNotifications.WaitForResourceAsync(
             "game-server-0", row => row.Snapshot.Urls.Any(url => url.DisplayProperties.DisplayName == DrainCommands.Drained) == isDrained &&
                 row.Snapshot.Commands.Single(command => command.Name == enabled).State == ResourceCommandState.Enabled &&
-                row.Snapshot.Commands.Single(command => command.Name == disabled).State == ResourceCommandState.Disabled).WaitAsync(Wait.Limit);
+                row.Snapshot.Commands.Single(command => command.Name == disabled).State == ResourceCommandState.Disabled)
+            .WaitAsync(Wait.Limit);
     }
 
     /// <summary>Restart is Stop and Start.</summary>

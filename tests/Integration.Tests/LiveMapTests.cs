@@ -173,7 +173,8 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
         await PressAsync("Tab", "Tab", "Enter", "Enter");
         Assert.Empty(await page.EvaluateAsync<string[]>("sent"));
         await PressAsync("Enter", "Tab", "Enter");
-        foreach (var (remark, key) in new[] { ("needs a key", "wrong"), ("does not know that key", "viewer"), ("may not drain", " operator ") })
+        (string, string)[] prompts = [("needs a key", "wrong"), ("does not know that key", "viewer"), ("may not drain", " operator ")];
+        foreach (var (remark, key) in prompts)
         {
             await Expect(page.Locator("#key[open] p")).ToContainTextAsync(remark);
             await page.Keyboard.TypeAsync(key);
@@ -183,7 +184,8 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
         await Expect(answer).ToHaveTextAsync("It is the last one.");
         await PressAsync("Enter", "Tab", "Enter");
         await Expect(answer).ToContainTextAsync("The gateway did not answer.");
-        Assert.Equal(["", "Bearer wrong", "Bearer viewer", "Bearer operator", "Bearer operator"], await page.EvaluateAsync<string[]>("sent"));
+        Assert.Equal(
+            ["", "Bearer wrong", "Bearer viewer", "Bearer operator", "Bearer operator"], await page.EvaluateAsync<string[]>("sent"));
 
         socket.Send(News("draining"));
         await Expect(page.Locator("#servers")).ToContainTextAsync("no ready server can take its regions");
@@ -209,7 +211,7 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
             """;
     }
 
-    /// <summary>The highest point of the coarsest tiles that is well inside a region of 500 m, with the mean sphere below that region.</summary>
+    /// <summary>The highest point of the coarsest tiles that is well inside a region of 500 m above the mean sphere.</summary>
     private async Task<(float[] Place, string Region)> FindHillAsync()
     {
         const int vertices = 35 * 35, edge = 500;
@@ -222,7 +224,8 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
             .Where(place => Region(place) != Region(Vector3.Normalize(place) * radius)).MaxBy(place => place.Length());
         return ([hill.X, hill.Y, hill.Z], Region(hill));
 
-        static string Region(Vector3 place) => "2:" + string.Join(',', Enumerable.Range(0, 3).Select(axis => (int)Math.Floor(place[axis] / edge)));
+        static string Region(Vector3 place) =>
+            "2:" + string.Join(',', Enumerable.Range(0, 3).Select(axis => (int)Math.Floor(place[axis] / edge)));
     }
 
     /// <summary>A message of <c>/map/live</c>: players on a spiral over the northern half, which turns.</summary>

@@ -155,7 +155,8 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
     {
         var coordinators = App.Services.GetRequiredService<CoordinatorCalls>();
         await Wait.UntilAsync(
-            async () => (await coordinators.AskAsync(HttpMethod.Delete, "isolations", default)).IsAccepted, "a leader readmits the servers");
+            async () => (await coordinators.AskAsync(HttpMethod.Delete, "isolations", default)).IsAccepted,
+            "a leader readmits the servers");
     }
 
     /// <summary>Waits until nobody plays, every server has regions, and every region is open and has a replica.</summary>

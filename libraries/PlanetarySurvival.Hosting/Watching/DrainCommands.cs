@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace PlanetarySurvival.Hosting.Watching;
 
-/// <summary>Drain and Undrain in the dashboard. A server's row follows the coordinators' map, so it also shows a drain by <c>ops</c>.</summary>
+/// <summary>Drain and Undrain in the dashboard. Each row follows the coordinators' map, so it shows a drain by <c>ops</c> too.</summary>
 internal sealed class DrainCommands(CoordinatorCalls coordinators, List<ProjectResource> servers, ResourceNotificationService notifications)
     : BackgroundService
 {
@@ -23,13 +23,13 @@ internal sealed class DrainCommands(CoordinatorCalls coordinators, List<ProjectR
             Description = "Moves all regions and players to other servers. The server stays empty, also after a restart, until Undrain.",
             ConfirmationMessage = $"Drain {name}? Its regions and players move to other servers, and it stays empty until Undrain.",
             IconName = "ArrowExit",
-            UpdateState = context => IsDrained(context.ResourceSnapshot) ? ResourceCommandState.Disabled : KillCommand.WhileRunning(context),
+            UpdateState = context => StateOf(context, needsDrained: false),
         });
         server.WithCommand(Undrain, "Undrain", context => AskAsync(HttpMethod.Delete, context), new CommandOptions
         {
             Description = "Lets a drained server own regions again.",
             IconName = "ArrowEnter",
-            UpdateState = context => IsDrained(context.ResourceSnapshot) ? KillCommand.WhileRunning(context) : ResourceCommandState.Disabled,
+            UpdateState = context => StateOf(context, needsDrained: true),
         });
 
         async Task<ExecuteCommandResult> AskAsync(HttpMethod method, ExecuteCommandContext context) =>
@@ -47,20 +47,25 @@ internal sealed class DrainCommands(CoordinatorCalls coordinators, List<ProjectR
             if (await coordinators.AskAsync(HttpMethod.Get, "map", stoppingToken) is not (true, ['{', ..] text))
                 continue;
 
-            var drained = JsonSerializer.Deserialize<Map>(text, JsonSerializerOptions.Web)!.Servers.Where(server => server.Drained).ToList();
+            var map = JsonSerializer.Deserialize<Map>(text, JsonSerializerOptions.Web)!;
             foreach (var server in servers)
-                await ShowAsync(server, drained.Exists(one => one.Name == server.Name));
+                await ShowAsync(server, map.Servers.Contains(new(server.Name, Drained: true)));
         }
     }
+
+    private static ResourceCommandState StateOf(UpdateCommandStateContext context, bool needsDrained) =>
+        IsDrained(context.ResourceSnapshot) == needsDrained ? KillCommand.WhileRunning(context) : ResourceCommandState.Disabled;
 
     private static bool IsDrained(CustomResourceSnapshot server) => server.Urls.Any(url => url.Name == Drained);
 
     private async Task ShowAsync(ProjectResource server, bool isDrained)
     {
-        if (!notifications.TryGetCurrentState(server.Name, out var state) || IsDrained(state.Snapshot) == isDrained)
+        // A drain outlasts a restart of the mesh, so the map can have it before the server has a port.
+        if (server.GetEndpoint("http").EndpointAnnotation.AllocatedEndpoint is not { } http ||
+            !notifications.TryGetCurrentState(server.Name, out var state) || IsDrained(state.Snapshot) == isDrained)
             return;
 
-        var link = new UrlSnapshot(Drained, $"{server.GetEndpoint("http").Url}/v1/server", IsInternal: false)
+        var link = new UrlSnapshot(Drained, $"{http.UriString}/v1/server", IsInternal: false)
         {
             DisplayProperties = new(Drained, SortOrder: 1),
         };

@@ -134,7 +134,8 @@ internal static class BuildingFigures
     private static Figure Frames(int bases)
     {
         using var rig = new LinkRig(GameDefinition.Of<Samples.Survival>());
-        var grids = Enumerable.Range(0, bases).Select(i => Town.GridAt(GameRig.Planet, 400 + 130 * Math.Cos(i * 0.9), 400 + 130 * Math.Sin(i * 0.9)));
+        var grids = Enumerable.Range(0, bases)
+            .Select(i => Town.GridAt(GameRig.Planet, 400 + 130 * Math.Cos(i * 0.9), 400 + 130 * Math.Sin(i * 0.9)));
         foreach (var row in Town.Rows(grids.SelectMany(Town.Base)))
             rig.Servers[0].Simulation.Terrain.TryTake(row.Chunk, row.Stamp, isChange: false, row.Delta);
         var player = rig.Join(GameRig.Beside(400, 400), NetworkConditions.Named("good"));

@@ -7,7 +7,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Benchmarks.Building;
 
-/// <summary>Times the commands of <c>ops</c> that read or change a world, with one base and with 130. Each is a process of its own.</summary>
+/// <summary>Times the commands of <c>ops</c> that read or change a world, with one base and with 130, as whole processes.</summary>
 internal static class TownCommands
 {
     private const double Corner = 130;

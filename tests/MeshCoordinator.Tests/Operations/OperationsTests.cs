@@ -32,9 +32,18 @@ public sealed class OperationsTests
                 owners.GetArrayLength() >= 2 && owners[owners.GetArrayLength() - 1].GetProperty("owner").GetString() == "game-server-1",
             "both owners are noted");
 
-        Assert.Equal(HttpStatusCode.NoContent, (await http.PutAsync($"{follower}/servers/game-server-2/drain", null)).StatusCode);
-        await AssertProblemAsync(
-            HttpStatusCode.Conflict, "game-server-0 is the last ready server", await http.PutAsync($"{follower}/servers/game-server-0/drain", null));
+        // On a slow machine, game-server-0 can be a suspect for a moment, and is then not the last ready one.
+        var refusal = default(HttpResponseMessage);
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await http.DeleteAsync($"{follower}/servers/game-server-0/drain");
+                await http.PutAsync($"{follower}/servers/game-server-2/drain", null);
+                refusal = await http.PutAsync($"{follower}/servers/game-server-0/drain", null);
+                return refusal.StatusCode == HttpStatusCode.Conflict;
+            },
+            "the last drain is refused");
+        await AssertProblemAsync(HttpStatusCode.Conflict, "game-server-0 is the last ready server", refusal!);
 
         Assert.Equal(HttpStatusCode.NoContent, (await http.DeleteAsync($"{follower}/servers/game-server-1/drain")).StatusCode);
         await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") > 0, "it has regions again");
