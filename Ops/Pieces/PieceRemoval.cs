@@ -15,8 +15,8 @@ namespace PlanetarySurvival.Ops.Pieces;
 /// Removes pieces by orders that enter the mesh as parcels. A parcel that is due activates its region, and the order pages its chunks in.
 /// </summary>
 /// <remarks>
-/// An order takes all that one builder has in a ball. A server walks through every chunk of that ball, so each covers only what was found
-/// in one chunk, and is halved until it holds nothing else of that builder.
+/// An order takes all that one builder has in a ball, or all of one kind. A server walks through every chunk of that ball, so each covers
+/// only what was found in one chunk, and is halved until it would take nothing else.
 /// </remarks>
 internal static class PieceRemoval
 {
@@ -48,6 +48,7 @@ internal static class PieceRemoval
     private static IEnumerable<PieceOrder> OrdersFor(FoundPieces found)
     {
         var spared = found.Spared.ToLookup(piece => (piece.Chunk, piece.Builder), piece => piece.Centre);
+        var kind = (byte)(found.Kind ?? 0);
         int[] steps = [-1, 0, 1];
         foreach (var part in found.Selected.GroupBy(piece => (piece.Chunk, piece.Builder), piece => piece.Centre))
         {
@@ -59,7 +60,7 @@ internal static class PieceRemoval
                 from other in spared[(chunk.Neighbour(x, y, z), builder)]
                 select other;
             foreach (var (centre, metres) in Cover([.. part], [.. near]))
-                yield return new PieceOrder(centre, metres, Value: 0, By: default) { Builder = builder, IsByOperator = true };
+                yield return new PieceOrder(centre, metres, Value: 0, By: default) { Builder = builder, Kind = kind, IsByOperator = true };
         }
     }
 

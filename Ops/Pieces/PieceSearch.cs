@@ -30,7 +30,7 @@ internal sealed record PieceSearch
     public async Task<FoundPieces> RunAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
         var (builders, clans) = Abandoned is { } absence ? await AbandonedAsync(database, absence, cancellation) : default;
-        var found = new FoundPieces([], []);
+        var found = new FoundPieces([], [], Kind);
         var scan = new ChunkScan(database, Add);
 
         // The margin has the pieces that an order for the outermost ones must spare.
@@ -43,7 +43,7 @@ internal sealed record PieceSearch
         void Add(Piece piece)
         {
             var builder = (long)piece.Builder.Value;
-            if ((Builder is null || builder == Builder) && builders?.Contains(builder) != false)
+            if ((Kind is null || piece.Kind == Kind) && (Builder is null || builder == Builder) && builders?.Contains(builder) != false)
                 (Matches(piece) && clans?.Contains(piece.Clan.Value) != false ? found.Selected : found.Spared).Add(piece);
         }
     }
@@ -60,11 +60,12 @@ internal sealed record PieceSearch
     }
 
     private bool Matches(Piece piece) =>
-        (Kind is null || piece.Kind == Kind) && (Id is null || (long)piece.Id == Id) && Region?.Contains(piece.Centre) != false &&
+        (Id is null || (long)piece.Id == Id) && Region?.Contains(piece.Centre) != false &&
         (Near is not var (centre, radius) || PlaceOf(piece.Centre).DistanceMetres(centre) <= radius);
 }
 
 /// <summary>The result of a <see cref="PieceSearch"/>.</summary>
 /// <param name="Selected">The pieces that meet its conditions.</param>
 /// <param name="Spared">Other pieces, among them all that the same builders have in the same and neighbouring chunks.</param>
-internal sealed record FoundPieces(List<Piece> Selected, List<Piece> Spared);
+/// <param name="Kind">The only kind in both lists; null if the search named none.</param>
+internal sealed record FoundPieces(List<Piece> Selected, List<Piece> Spared, int? Kind = null);

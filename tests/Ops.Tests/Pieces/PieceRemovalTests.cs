@@ -60,6 +60,17 @@ public sealed class PieceRemovalTests(BackedUpWorld worlds) : IClassFixture<Back
     }
 
     [Fact]
+    public async Task One_type_among_others_takes_one_order_for_each_chunk()
+    {
+        Piece[] walls = Array.ConvertAll(Border, BuiltWorld.WallOn);
+        await using var world = await CreateAsync([.. Border, .. walls]);
+
+        await world.OpsAsync("remove", "--type", "low wall", "--yes", "--wait", "0");
+
+        Assert.Equal(walls.DistinctBy(wall => wall.Chunk).Count(), (await OrdersAsync(world)).Count);
+    }
+
+    [Fact]
     public async Task A_clans_pieces_are_abandoned_only_when_all_of_its_builders_are_gone()
     {
         Piece[] shared = [OfAda[1] with { Clan = new BodyId(5) }, Far[0] with { Clan = new BodyId(5) }];
@@ -127,8 +138,7 @@ public sealed class PieceRemovalTests(BackedUpWorld worlds) : IClassFixture<Back
         Assert.Equal("", run.Errors);
         Assert.Contains($"Gone: 0 pieces.\nWaiting: {expected.Length} piece", run.Output, StringComparison.Ordinal);
         Assert.All(orders, order => Assert.True(order is { IsByOperator: true, Metres: < ChunkId.EdgeMetres }));
-        var covered = stored.Where(piece =>
-            orders.Exists(order => order.Builder == piece.Builder && piece.Centre.DistanceMetres(order.Place) <= order.Metres));
+        var covered = stored.Where(piece => orders.Exists(order => order.Takes(piece)));
         Assert.Equal(expected.Select(piece => piece.Id).Order(), covered.Select(piece => piece.Id).Order());
     }
 

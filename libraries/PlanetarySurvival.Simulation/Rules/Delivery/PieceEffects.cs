@@ -86,8 +86,7 @@ internal sealed class PieceEffects(TickContext context, SolidStructures solids, 
         return DeliveryResult.Done;
     }
 
-    private IEnumerable<Piece> Meant(ChunkId chunk, PieceOrder order) => (Scenery.Field.SceneryOf(chunk)?.Pieces ?? [])
-        .Where(piece => (order.Builder is null || piece.Builder == order.Builder) && piece.Centre.DistanceMetres(order.Place) <= order.Metres);
+    private IEnumerable<Piece> Meant(ChunkId chunk, PieceOrder order) => (Scenery.Field.SceneryOf(chunk)?.Pieces ?? []).Where(order.Takes);
 
     private PlacedBlueprint LayoutOf(in PieceOrder order)
     {
