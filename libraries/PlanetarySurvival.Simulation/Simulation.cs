@@ -79,7 +79,7 @@ public sealed partial class Simulation
     {
         Context.AdvanceClock(nowMicroseconds);
         if (_handOvers.ConcernUs)
-            _loading.Step(TerrainLoad.BytesBetweenTicks);
+            _loading.Step(TerrainLoad.BytesWhilePlayersWait);
         foreach (var region in Regions)
             region.BeginTick(nowMicroseconds);
 

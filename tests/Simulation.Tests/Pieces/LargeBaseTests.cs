@@ -3,6 +3,7 @@ using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Core;
 using PlanetarySurvival.Simulation.Tests.Links;
 using PlanetarySurvival.Simulation.Tests.Rules;
 using PlanetarySurvival.World.Edits;
@@ -48,6 +49,24 @@ public sealed class LargeBaseTests
 
             owner.PeerUp(rig.Servers[0].Name, rig.Servers[0].Incarnation);
         }
+    }
+
+    [Fact]
+    public void After_a_failover_a_players_town_opens_in_one_tick()
+    {
+        var game = new GameDefinition(new InlineGame(game => game.Content(Town.Content)));
+        var rig = new GameRig(game, chunks: Town.Rows(Town.Bases(GameRig.Planet, count: 30, 150, 150)));
+        var region = rig.Join(GameRig.Beside(150, 150)).State.Region.Id;
+        rig.Run(180);
+        var map = rig.Replica.Context.Map;
+        var view = map.Region(region)!;
+
+        rig.Replica.MapChanged(new MeshView(
+            map.Revision + 1, map.Servers, [new(region, 2, view.Replica, view.ReplicaIncarnation, null, default, false, true, false)]));
+        rig.Run(1);
+
+        Assert.True(rig.Replica.Regions.Of(region)!.Lifecycle.IsLoaded);
+        Assert.InRange(rig.Replica.Terrain.Of(region).Count, 500, rig.Owner.Terrain.Of(region).Count);
     }
 
     [Fact]

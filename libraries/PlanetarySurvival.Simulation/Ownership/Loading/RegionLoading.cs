@@ -60,9 +60,10 @@ internal sealed class RegionLoading(
 
     public void Step() => Step(TerrainLoad.BytesPerTick);
 
-    /// <param name="bytesLeft">Terrain edits that may be taken in.</param>
+    /// <param name="bytesLeft">Terrain edits that may be taken in for regions without players. The others have their own share.</param>
     public void Step(int bytesLeft)
     {
+        var bytesForPlayers = TerrainLoad.BytesWhilePlayersWait;
         foreach (var region in regions.Due)
         {
             if (region is { IsAuthoritative: true, Opening.PreviousOwner: { } former })
@@ -83,7 +84,8 @@ internal sealed class RegionLoading(
                 context.Output.Requests.Add(new LoadRegion(region.Id, region.Epoch) { ChunksMax = paging.ChunksPerLoadMax });
             }
 
-            if (region.Opening.LoadingTerrain is not { } loading || !loading.Step(ref bytesLeft))
+            ref var bytes = ref region.Players.Count > 0 ? ref bytesForPlayers : ref bytesLeft;
+            if (region.Opening.LoadingTerrain is not { } loading || !loading.Step(ref bytes))
                 continue;
 
             if (loading.Malformed is { } chunk)

@@ -14,11 +14,14 @@ internal sealed class TerrainLoad
     /// <summary>Bytes of deltas that one tick takes in, for all regions together: about 2 ms.</summary>
     public const int BytesPerTick = 256 * 1024;
 
-    /// <summary>The same right after a handover, while players wait.</summary>
-    public const int BytesBetweenTicks = 4 * BytesPerTick;
+    /// <summary>The same for the regions whose players wait, and right after a handover.</summary>
+    public const int BytesWhilePlayersWait = 4 * BytesPerTick;
 
     /// <summary>What a chunk counts beside its edits, so that many small ones do not make a tick long.</summary>
     private const int BytesPerChunk = 512;
+
+    /// <summary>Pieces are only checked and copied, so this many of their bytes count as one.</summary>
+    private const int SceneryBytesPerByte = 8;
 
     private readonly TerrainLedger _here;
     private readonly Replica? _replica;
@@ -58,7 +61,8 @@ internal sealed class TerrainLoad
             var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Terrain.Encode(edits.Chunk);
             if (!_here.TryTake(edits.Chunk, edits.Stamp, isChange: false, delta))
                 Malformed ??= edits.Chunk;
-            bytesLeft -= BytesPerChunk + delta.Length;
+            var scenery = Math.Min(delta.Length, _here.Field.SceneryOf(edits.Chunk)?.Bytes.Length ?? 0);
+            bytesLeft -= BytesPerChunk + delta.Length - scenery + scenery / SceneryBytesPerByte;
         }
 
         return _edits.Count == 0;
