@@ -21,6 +21,9 @@ internal sealed class SceneryBoxes(Scenery scenery)
     /// <summary>The same for the cubes.</summary>
     private const int CubeWeightMax = 50_000;
 
+    /// <summary>Cells far from any piece are remembered in a table of fixed size, so that walking in the open allocates nothing.</summary>
+    private const int OpenCellBits = 10;
+
     /// <summary>A walking body asks for the boxes within this distance of its line.</summary>
     private const float WalkMetres = 0.9f;
 
@@ -32,6 +35,7 @@ internal sealed class SceneryBoxes(Scenery scenery)
     private readonly Dictionary<long, PieceCell> _pieceCells = [];
     private readonly Dictionary<long, (uint Revision, SolidBox[] OfCell, SolidBox[] Boxes)> _cubes = [];
     private readonly Dictionary<long, PlantCell> _plantCells = [];
+    private readonly (long Key, uint Revision)[] _openCells = new (long, uint)[1 << OpenCellBits];
     private readonly List<Piece> _pieces = [];
     private readonly List<Plant> _plants = [];
     private readonly List<SolidBox> _boxes = [];
@@ -76,6 +80,10 @@ internal sealed class SceneryBoxes(Scenery scenery)
     public SolidBox[] PiecesNear(DoubleVector place)
     {
         var key = CellOf(place, PieceCellMetres, out var middle);
+        ref var open = ref _openCells[key >>> (64 - OpenCellBits)];
+        if (open == (key, scenery.Field.Revision))
+            return [];
+
         if (_pieceCells.TryGetValue(key, out var cell) && cell.Revision == scenery.Field.Revision)
             return cell.Boxes;
 
@@ -93,7 +101,10 @@ internal sealed class SceneryBoxes(Scenery scenery)
         }
 
         if (isEmpty && cell is null)
+        {
+            open = (key, scenery.Field.Revision);
             return [];
+        }
 
         if (!isSame)
         {

@@ -107,11 +107,17 @@ public sealed partial class SolidStructures
         if (Scenery is null)
             return StructuresNear(feet);
 
+        var structures = StructuresNear(feet);
+        var pieces = Scenery.Boxes.PiecesNear(feet, metres);
+        var plants = Scenery.Boxes.PlantsNear(feet);
+        if (structures.IsEmpty && pieces.IsEmpty && plants.IsEmpty)
+            return default;
+
         var (boxes, line) = (isWide ? _wide : _close, new BodyLine(feet));
         boxes.Clear();
-        line.AddWithin(metres, StructuresNear(feet), boxes);
-        line.AddWithin(metres, Scenery.Boxes.PiecesNear(feet, metres), boxes);
-        line.AddWithin(metres, Scenery.Boxes.PlantsNear(feet), boxes);
+        line.AddWithin(metres, structures, boxes);
+        line.AddWithin(metres, pieces, boxes);
+        line.AddWithin(metres, plants, boxes);
         return CollectionsMarshal.AsSpan(boxes);
     }
 
