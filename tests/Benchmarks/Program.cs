@@ -60,6 +60,7 @@ return args switch
     ["terrain", var checkout] => TerrainFigures.Run(checkout),
     ["building"] => Figure.Print([.. BuildingFigures.Measure(), .. await TownFailover.MeasureAsync()]),
     ["building", "alone"] => Figure.Print(BuildingFigures.Measure()),
+    ["building", "native"] => await TownHost.RunAsync(),
     ["commands"] => await TownCommands.RunAsync(),
     ["timers"] => TimerFigures.Run(),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var rate, var seconds] =>
@@ -134,7 +135,8 @@ static int Help()
                            Release; fails if a required figure is missed (one minute)
         building [alone]   a step inside a base, a base's download, and the tick with 100000 pieces; without "alone" also a failover of real
                            servers; fails if a required figure is missed (one minute, or nine)
-        commands           the commands of ops that read or change a world, among 5000 and 650000 pieces (five minutes)
+        building native    the C library's calls for pieces, plants and voice, without bases and among 16 (four minutes)
+        commands           the commands of ops that read or change a world, among 5000 and 650000 pieces (ten minutes)
         timers             a server's tick with 100000 waiting timers, and when all of them are overdue (20 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
         entrance <folder>  password logins and the relay's CPU time, beside a mesh of the checkout in <folder>; fails if a required

@@ -34,9 +34,9 @@ internal static class NativeFigures
     public static async Task<int> RunAsync(bool comparesSdk)
     {
         var current = await NativeLibraries.BuildCurrentAsync();
-        var host = await NativeLibraries.CompileAsync("native", current);
-        var comfort = await NativeLibraries.CompileAsync("comfort", current);
-        var releasedComfort = await NativeLibraries.CompileAsync("comfort", await NativeLibraries.BuildReleasedAsync());
+        var host = await NativeLibraries.CompileAsync("Clients/native", current);
+        var comfort = await NativeLibraries.CompileAsync("Clients/comfort", current);
+        var releasedComfort = await NativeLibraries.CompileAsync("Clients/comfort", await NativeLibraries.BuildReleasedAsync());
         var planet = new Planet(seed: 20261123, radiusMetres: 8000);
         var figures = EyeFigures.Measure(planet).ToList();
 

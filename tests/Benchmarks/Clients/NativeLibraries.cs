@@ -26,7 +26,9 @@ internal static class NativeLibraries
         try
         {
             await ChildProcess.RunAsync(SourceRoot.Find(), ["git", "archive", "--output", Path.Combine(source, "source.tar"), Release]);
-            await ChildProcess.RunAsync(source, ["tar", "-xf", "source.tar"]);
+
+            // Its global.json asks for an SDK that may not be installed.
+            await ChildProcess.RunAsync(source, ["tar", "-xf", "source.tar", "--exclude=global.json"]);
             await ChildProcess.RunAsync(source, [Path.Combine(source, "build"), "native"]);
             await ChildProcess.RunAsync(source, ["mv", "artifacts/engines/c", package]);
             return package;
@@ -37,13 +39,13 @@ internal static class NativeLibraries
         }
     }
 
-    /// <summary>Compiles a C++ file of this folder with a package's header and library, and returns the program's path.</summary>
+    /// <summary>Compiles a C++ file of this project with a package's header and library, and returns the program's path.</summary>
     public static async Task<string> CompileAsync(string name, string package)
     {
         var library = Path.Combine(package, "lib", RuntimeInformation.RuntimeIdentifier);
-        var program = SourceRoot.Find("artifacts", "native", $"benchmark-{name}-{Path.GetFileName(package)}");
+        var program = SourceRoot.Find("artifacts", "native", $"benchmark-{Path.GetFileName(name)}-{Path.GetFileName(package)}");
         await ChildProcess.RunAsync(SourceRoot.Find(), [
-            "c++", "-O2", "-std=c++17", $"tests/Benchmarks/Clients/{name}.cpp", $"-I{package}/include", $"-L{library}",
+            "c++", "-O2", "-std=c++17", $"tests/Benchmarks/{name}.cpp", $"-I{package}/include", $"-L{library}",
             "-lplanetary", $"-Wl,-rpath,{library}", "-o", program]);
         return program;
     }
