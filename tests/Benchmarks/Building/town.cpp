@@ -1,7 +1,8 @@
-// The C library's side of TownHost: town GATEWAY MANIFEST. Two players talk and walk towards each other for a minute.
+// The C library's side of TownHost: town GATEWAY MANIFEST. Two players talk and walk around the pole for a minute.
 // It prints a name and a value on each line.
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <fstream>
 #include <map>
 #include <sstream>
@@ -44,9 +45,10 @@ struct Player {
         TIMED(ps_get_batch, client, event.number, &batch, instances.data(), static_cast<uint32_t>(instances.size()), &number);
     }
 
-    void play(int frame, ps_vec3 way) {
-        const ps_controls controls = {0, 1, way, 0};
+    void play(int frame) {
         check(ps_get_player(client, &self));
+        const float x = self.planet_centre.x + 12 * std::cos(frame / 270.f), z = self.planet_centre.z + 12 * std::sin(frame / 270.f);
+        const ps_controls controls = {0, 1, {x - self.feet.x, 0, z - self.feet.z}, 0};
         self.state == PS_STATE_PLAYING ? TIMED(ps_update, client, &controls) : check(ps_update(client, &controls));
         for (ps_event event; check(ps_next_event(client, &event));) take(event);
         if (self.state != PS_STATE_PLAYING) return;
@@ -60,9 +62,6 @@ struct Player {
         if (frame * 50 % 90 < 50) TIMED(ps_send_stream_frame, client, 1, voice, sizeof voice);
         for (ps_stream_frame next; TIMED(ps_next_stream_frame, client, &next);) heard += next.size > 0;
     }
-
-    // The origins of two clients differ.
-    ps_vec3 place() const { return {self.feet.x - self.planet_centre.x, 0, self.feet.z - self.planet_centre.z}; }
 };
 
 int main(int, char **arguments) {
@@ -80,10 +79,7 @@ int main(int, char **arguments) {
     auto due = Clock::now();
     for (int frame = 0; frame < 60 * 90; frame++) {
         std::this_thread::sleep_until(due += std::chrono::nanoseconds(1000000000 / 90));
-        for (int i = 0; i < 2; i++) {
-            const ps_vec3 own = players[i].place(), other = players[1 - i].place();
-            players[i].play(frame, {other.x - own.x, 0, other.z - own.z + 0.1f});
-        }
+        for (auto &player : players) player.play(frame);
     }
 
     size_t shown = 0;
