@@ -17,7 +17,8 @@ internal static class TownHost
 
     private static async Task<Figure[]> MeasureAsync(string host, int bases)
     {
-        var pieces = from x in new[] { -45, 45 } from z in new[] { -45, 45 } from piece in Town.Bases(AgedWorld.Planet, bases, x, z) select piece;
+        int[] sides = [-45, 45];
+        var pieces = from x in sides from z in sides from piece in Town.Bases(AgedWorld.Planet, bases, x, z) select piece;
         await using var mesh = await TownFailover.StartAsync(Town.Rows(pieces));
         await mesh.UntilReadyAsync("gateway", Wait.Limit);
         var manifest = SourceRoot.Find("tests", "Ops.Tests", "Golden", "Survival.manifest.json");
