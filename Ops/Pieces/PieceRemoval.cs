@@ -15,8 +15,8 @@ namespace PlanetarySurvival.Ops.Pieces;
 /// Removes pieces by orders that enter the mesh as parcels. A parcel that is due activates its region, and the order pages its chunks in.
 /// </summary>
 /// <remarks>
-/// An order takes all that one builder has in a ball, or all of one kind. A server walks through every chunk of that ball, so each covers
-/// only what was found in one chunk, and is halved until it would take nothing else.
+/// An order takes one builder's pieces in a ball, of one kind if the search named one. A server walks through every chunk of that ball, so
+/// each covers only what was found in one chunk, and is halved until it would take nothing else.
 /// </remarks>
 internal static class PieceRemoval
 {

@@ -12,13 +12,13 @@ internal static class TownHost
     public static async Task<int> RunAsync()
     {
         var host = await NativeLibraries.CompileAsync("Building/town", await NativeLibraries.BuildCurrentAsync());
-        return Figure.Print([.. await MeasureAsync(host, bases: 0), .. await MeasureAsync(host, bases: 4)]);
+        return Figure.Print([.. await MeasureAsync(host, basesPerTown: 0), .. await MeasureAsync(host, basesPerTown: 4)]);
     }
 
-    private static async Task<Figure[]> MeasureAsync(string host, int bases)
+    private static async Task<Figure[]> MeasureAsync(string host, int basesPerTown)
     {
         int[] sides = [-45, 45];
-        var pieces = from x in sides from z in sides from piece in Town.Bases(AgedWorld.Planet, bases, x, z) select piece;
+        var pieces = from x in sides from z in sides from piece in Town.Bases(AgedWorld.Planet, basesPerTown, x, z) select piece;
         await using var mesh = await TownFailover.StartAsync(Town.Rows(pieces));
         await mesh.UntilReadyAsync("gateway", Wait.Limit);
         var manifest = SourceRoot.Find("tests", "Ops.Tests", "Golden", "Survival.manifest.json");
@@ -31,7 +31,7 @@ internal static class TownHost
         [
             .. from line in child.Output.Split('\n')
                let parts = line.Split('\t')
-               select new Figure($"{4 * bases} bases: {parts[0]}", double.Parse(parts[1], CultureInfo.InvariantCulture)),
+               select new Figure($"{4 * basesPerTown} bases: {parts[0]}", double.Parse(parts[1], CultureInfo.InvariantCulture)),
         ];
     }
 }

@@ -138,7 +138,7 @@ public sealed class PieceRemovalTests(BackedUpWorld worlds) : IClassFixture<Back
         Assert.Equal("", run.Errors);
         Assert.Contains($"Gone: 0 pieces.\nWaiting: {expected.Length} piece", run.Output, StringComparison.Ordinal);
         Assert.All(orders, order => Assert.True(order is { IsByOperator: true, Metres: < ChunkId.EdgeMetres }));
-        var covered = stored.Where(piece => orders.Exists(order => order.Takes(piece)));
+        var covered = stored.Where(piece => orders.Exists(order => order.Builder == piece.Builder && order.Takes(piece)));
         Assert.Equal(expected.Select(piece => piece.Id).Order(), covered.Select(piece => piece.Id).Order());
     }
 
