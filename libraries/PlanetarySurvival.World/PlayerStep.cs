@@ -26,9 +26,9 @@ public static class PlayerStep
     /// <summary>The same step in a world with other content. The player's bag counts towards the carry limit.</summary>
     internal static void Apply(
         ref PlayerBody body, ref Inventory inventory, ref Progress progress, in PlayerInput input, VoxelField field, WorldPosition origin,
-        SolidStructures? structures, GameContent content, Bag bag, MovementFactors factors = default)
+        SolidStructures? structures, GameContent content, Bag bag, MovementFactors factors = default, bool ignoresPlants = false)
     {
-        BodyMovement.Move(ref body, input, field, structures, origin, factors);
+        BodyMovement.Move(ref body, input, field, structures, origin, factors, ignoresPlants);
         GatherLoose.Apply(ref body, ref inventory, ref progress, input, field, origin, content, bag);
     }
 }

@@ -100,7 +100,7 @@ internal sealed class InputStage(
         var before = player.Body;
         PlayerStep.Apply(
             ref player.Body, ref player.Inventory, ref player.Progress, input, terrain.Field, region.Origin, solids, context.Content,
-            player.Game.Bag, factors);
+            player.Game.Bag, factors, player.IgnoresPlants);
         player.Yaw = input.Yaw;
         if (isShown || input.Action.Kind != PlayerActionKind.None)
             TakePose(player, region);
@@ -115,7 +115,7 @@ internal sealed class InputStage(
     {
         Push(player, generation: 0, region);
         var before = player.Body;
-        BodyMovement.Move(ref player.Body, default, terrain.Field, solids, region.Origin);
+        BodyMovement.Move(ref player.Body, default, terrain.Field, solids, region.Origin, ignoresPlants: player.IgnoresPlants);
         if ((before.Flags & player.Body.Flags & BodyFlags.OnGround) != 0 && !player.Attendance.IsKnockedBack)
             player.Body = before;
         else

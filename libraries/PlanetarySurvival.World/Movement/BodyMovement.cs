@@ -48,12 +48,12 @@ internal static class BodyMovement
 
     public static void Move(
         ref PlayerBody body, in PlayerInput input, VoxelField field, SolidStructures? structures, WorldPosition origin,
-        MovementFactors factors = default)
+        MovementFactors factors = default, bool ignoresPlants = false)
     {
         var frameOrigin = DoubleVector.From(origin);
         var feet = frameOrigin + FiniteOrZero(DoubleVector.From(body.Position));
         var velocity = FiniteOrZero(DoubleVector.From(body.Velocity));
-        var solids = new Solids(field, structures, feet, Math.Min(velocity.Length * SecondsPerTick, 1));
+        var solids = new Solids(field, structures, feet, Math.Min(velocity.Length * SecondsPerTick, 1), ignoresPlants);
         var frame = new SurfaceFrame(feet);
         var wish = new Wish(input, frame, factors);
         var hasGround = IsWithinSpace(feet);

@@ -19,23 +19,24 @@ internal readonly ref struct Solids
     public readonly VoxelField Field;
     public readonly ReadOnlySpan<SolidBox> Boxes;
     private readonly SolidStructures? _structures;
+    private readonly bool _ignoresPlants;
 
     /// <summary>For a body that moves so far from its place. Only one is valid at a time, beside one from <see cref="Around"/>.</summary>
-    public Solids(VoxelField field, SolidStructures? structures, DoubleVector place, double travelMetres = 0)
-        : this(field, structures, structures is null ? default : structures.Within(place, CloseMetres + (float)travelMetres, isWide: false))
+    public Solids(VoxelField field, SolidStructures? structures, DoubleVector place, double travelMetres = 0, bool ignoresPlants = false)
+        : this(field, structures, place, travelMetres, ignoresPlants, isWide: false)
     {
     }
 
-    private Solids(VoxelField field, SolidStructures? structures, ReadOnlySpan<SolidBox> boxes)
+    private Solids(VoxelField field, SolidStructures? structures, DoubleVector place, double metres, bool ignoresPlants, bool isWide)
     {
         Field = field;
-        Boxes = boxes;
+        Boxes = structures is null ? default : structures.Within(place, CloseMetres + (float)metres, isWide, ignoresPlants);
         _structures = structures;
+        _ignoresPlants = ignoresPlants;
     }
 
     /// <summary>For a search that reaches so far from a place. It is valid until the next call.</summary>
-    public Solids Around(DoubleVector feet, double metres) =>
-        new(Field, _structures, _structures is null ? default : _structures.Within(feet, CloseMetres + (float)metres, isWide: true));
+    public Solids Around(DoubleVector feet, double metres) => new(Field, _structures, feet, metres, _ignoresPlants, isWide: true);
 
     /// <summary>The same in a world with pieces or plants. Without them, nothing near was left out.</summary>
     public Solids Widened(DoubleVector feet, double metres) => _structures?.Scenery is null ? this : Around(feet, metres);

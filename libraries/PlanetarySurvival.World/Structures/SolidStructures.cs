@@ -102,14 +102,15 @@ public sealed partial class SolidStructures
     /// <param name="feet">Metres from the planet's centre.</param>
     /// <param name="metres">The distance.</param>
     /// <param name="isWide">Chooses one of two buffers. The result is valid until the next call with the same one.</param>
-    internal ReadOnlySpan<SolidBox> Within(DoubleVector feet, float metres, bool isWide)
+    /// <param name="ignoresPlants">Whether plants are left out.</param>
+    internal ReadOnlySpan<SolidBox> Within(DoubleVector feet, float metres, bool isWide, bool ignoresPlants = false)
     {
         if (Scenery is null)
             return StructuresNear(feet);
 
         var structures = StructuresNear(feet);
         var pieces = Scenery.Boxes.PiecesNear(feet, metres);
-        var plants = Scenery.Boxes.PlantsNear(feet);
+        var plants = ignoresPlants ? default : Scenery.Boxes.PlantsNear(feet);
         if (structures.IsEmpty && pieces.IsEmpty && plants.IsEmpty)
             return default;
 

@@ -28,6 +28,26 @@ public sealed class PlantTests
         Assert.Empty(plot.Rig.Owner.Terrain.Chunks);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_plant_stops_only_a_player_who_is_shown_it(bool showsGame)
+    {
+        var plot = new Plot();
+        var plant = plot.PlantNear(0, 0);
+        var player = plot.Rig.Join(Plot.Beside(plant, 0, -2), showsGame);
+        player.Input = new PlayerInput(0, sbyte.MaxValue, 0, 0, PlayerButtons.None);
+
+        var nearest = double.MaxValue;
+        for (var tick = 0; tick < 2 * ProtocolLimits.TickRate; tick++)
+        {
+            plot.Rig.Run(1);
+            nearest = Math.Min(nearest, player.State.Place.DistanceMetres(plant.Foot));
+        }
+
+        Assert.True(showsGame ? nearest is > 0.5 and < 1 : nearest < 0.2, $"The player came within {nearest} m.");
+    }
+
     [Fact]
     public void A_plant_blocks_building_and_goes_with_the_ground_that_is_dug_out()
     {

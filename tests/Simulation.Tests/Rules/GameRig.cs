@@ -113,6 +113,9 @@ internal sealed class GameRig
     /// <summary>False for clients of release 1.3.</summary>
     public bool OffersScenery { get; set; } = true;
 
+    /// <summary>Whether joining clients say that they have downloaded the planet.</summary>
+    public bool NamesPlanet { get; set; } = true;
+
     /// <summary>Whether the database answers polls.</summary>
     public bool Polls { get; set; } = true;
 

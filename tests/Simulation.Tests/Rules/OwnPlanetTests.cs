@@ -10,7 +10,9 @@ public sealed class OwnPlanetTests
     {
         var rig = new GameRig(new GameDefinition(new InlineGame(game => game.Planet(planet => planet.SeaLevel = null))));
 
+        rig.NamesPlanet = false;
         var outdated = rig.Join(GameRig.Beside(5, 5), showsGame: false);
+        rig.NamesPlanet = true;
         var current = rig.Join(GameRig.Beside(9, 5));
         rig.Run(4 * ProtocolLimits.TickRate);
 

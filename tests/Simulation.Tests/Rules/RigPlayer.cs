@@ -112,14 +112,13 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
 
     public void SayHello()
     {
-        if (game is null)
-            return;
-
         var offer = new ExtensionList(IsAnswer: false, ProtocolExtensions.Scenery);
-        if (game.Content.HasScenery && rig.OffersScenery)
+        if (game is { Content.HasScenery: true } && rig.OffersScenery)
             rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, offer.Write(_buffer)));
-        rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new PlanetHello(rig.Owner.Context.Planet.Key).Write(_buffer)));
-        rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new GameHello(game.Name).Write(_buffer)));
+        if (rig.NamesPlanet)
+            rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new PlanetHello(rig.Owner.Context.Planet.Key).Write(_buffer)));
+        if (game is not null)
+            rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new GameHello(game.Name).Write(_buffer)));
     }
 
     // It stays one input ahead of the server, also in the tick between two snapshots.
