@@ -48,7 +48,7 @@ internal sealed class TickTrail
         if (_isFrozen)
             return;
 
-        if (Stopwatch is not null && (place.Region != Place.Region || place.Player != Place.Player))
+        if (Stopwatch is not null && (place.Region != Place.Region || (place.Region != 0 && place.Player != Place.Player)))
             EndInterval(Stopwatch());
         Place = place;
         Moved?.Invoke();

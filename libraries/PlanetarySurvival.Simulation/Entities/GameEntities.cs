@@ -62,13 +62,12 @@ internal sealed class GameEntities
     {
         var reach = (long)metres * WorldPosition.UnitsPerMetre;
         var (low, high) = (CellOf(place.Offset(-reach, -reach, -reach)), CellOf(place.Offset(reach, reach, reach)));
-        for (var x = low.X; x <= high.X && _cells.Count > 0; x++)
+
+        // A region has at most a few hundred cells with sleepers. Reading them all is cheaper than looking up the 40 around the place.
+        foreach (var ((x, y, z), first) in _cells)
         {
-            for (var y = low.Y; y <= high.Y; y++)
-            {
-                for (var z = low.Z; z <= high.Z; z++)
-                    WakeNear(_cells.GetValueOrDefault((x, y, z)), place, metres);
-            }
+            if (x >= low.X && x <= high.X && y >= low.Y && y <= high.Y && z >= low.Z && z <= high.Z)
+                WakeNear(first, place, metres);
         }
     }
 

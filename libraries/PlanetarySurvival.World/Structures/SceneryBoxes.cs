@@ -127,14 +127,12 @@ internal sealed class SceneryBoxes(Scenery scenery)
         {
             _plants.Clear();
             sites.AddNear(middle, PlantMetres, _plants);
-            cell = new PlantCell(Kept([.. _plants]));
-            _plantCells[key] = cell;
+            cell = new PlantCell(Kept([.. _plants]), Boxes: [], Revision: null);
         }
 
         if (cell.Revision == scenery.Field.Revision)
             return cell.Boxes;
 
-        cell.Revision = scenery.Field.Revision;
         _boxes.Clear();
         foreach (var plant in cell.Plants)
         {
@@ -145,7 +143,7 @@ internal sealed class SceneryBoxes(Scenery scenery)
         var isSame = _boxes.Count == cell.Boxes.Length;
         for (var i = 0; isSame && i < _boxes.Count; i++)
             isSame = _boxes[i].Structure == cell.Boxes[i].Structure;
-        return cell.Boxes = isSame ? cell.Boxes : [.. _boxes];
+        return (_plantCells[key] = new PlantCell(cell.Plants, isSame ? cell.Boxes : [.. _boxes], scenery.Field.Revision)).Boxes;
     }
 
     private static long CellOf(DoubleVector place, int edge, out DoubleVector middle)
@@ -204,13 +202,6 @@ internal sealed class SceneryBoxes(Scenery scenery)
         public uint Revision { get; set; }
     }
 
-    private sealed class PlantCell(Plant[] plants)
-    {
-        /// <summary>Standing or not.</summary>
-        public Plant[] Plants => plants;
-
-        public SolidBox[] Boxes { get; set; } = [];
-
-        public uint? Revision { get; set; }
-    }
+    /// <summary>All its plants, and the boxes of those that stand in a revision of the field.</summary>
+    private readonly record struct PlantCell(Plant[] Plants, SolidBox[] Boxes, uint? Revision);
 }

@@ -6,6 +6,7 @@ namespace PlanetarySurvival.Simulation.Players;
 /// <summary>A player's head, hands and fingers: what the client says, as far as a person could do it.</summary>
 internal sealed class Stance(QuantisedPose pose)
 {
+    private AvatarPose _unpacked = pose.ToPose();
     private uint _takenInput;
     private uint _takenTick;
 
@@ -37,17 +38,19 @@ internal sealed class Stance(QuantisedPose pose)
             pose = PoseRules.WithHeadInReach(pose, leanMetres: 0);
         if (isInRock && PoseRules.CheckPlace(pose, body, yaw, field, origin) != ReachAnswer.Plausible)
             return Refusal.PoseInRock;
-        if (PoseRules.CheckMotion(Pose.ToPose(), pose, ticks) != ReachAnswer.Plausible)
+        if (PoseRules.CheckMotion(_unpacked, pose, ticks) != ReachAnswer.Plausible)
             return Refusal.PoseTooFast;
 
         (_takenInput, _takenTick) = (input, tick);
         if (pose == claimed)
         {
             Pose = claim;
+            _unpacked = claimed;
             return null;
         }
 
         Pose = QuantisedPose.Of(pose, claim.Fingers);
+        _unpacked = Pose.ToPose();
         return isInRock ? Refusal.PoseInRock : Refusal.PoseImpossible;
     }
 }

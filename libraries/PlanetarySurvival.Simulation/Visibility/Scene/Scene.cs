@@ -33,7 +33,8 @@ internal sealed class Scene
     /// <summary>A longer step between two ticks is a teleport.</summary>
     private const float StepMetresMax = 5;
 
-    private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = new(EntitiesMax);
+    private readonly Dictionary<ulong, int> _playerRows = new(EntitiesMax);
+    private readonly Dictionary<ulong, int> _bodyRows = new(EntitiesMax);
     private readonly List<int> _free = [];
     private readonly SceneEntity[] _entities = new SceneEntity[EntitiesMax];
     private readonly EntityTraits[] _traits = new EntityTraits[EntitiesMax];
@@ -67,7 +68,7 @@ internal sealed class Scene
         ref _entities[row].HasHistory ? ref Frame(row, Tick - (uint)ticks) : ref _frames[row];
 
     /// <summary>The row of a present entity; null if it is not shown.</summary>
-    public int? RowOf(EntityId id) => _rows.TryGetValue((!id.IsPlayer, id.Value), out var row) ? row : null;
+    public int? RowOf(EntityId id) => (id.IsPlayer ? _playerRows : _bodyRows).TryGetValue(id.Value, out var row) ? row : null;
 
     /// <summary>The tick in which a present player was first shown after its last teleport; 0 if the scene has seen none.</summary>
     public uint TeleportTickOf(int row) => _teleportTicks[row];
@@ -101,7 +102,7 @@ internal sealed class Scene
     /// <summary>An entity as it is in this tick. Returns its row; null if the scene is full.</summary>
     public int? Show(in EntityTraits traits, in EntityFrame frame)
     {
-        if (!_rows.TryGetValue(KeyOf(traits), out var row) && !TryAdd(traits, frame, out row))
+        if (!RowsOf(traits).TryGetValue(traits.Id, out var row) && !TryAdd(traits, frame, out row))
             return null;
 
         _entities[row].SampleTick = 0;
@@ -118,7 +119,7 @@ internal sealed class Scene
     /// <param name="heardTick">The tick after which that arrived.</param>
     public int? ShowGhost(in EntityTraits traits, in EntityFrame frame, uint heardTick)
     {
-        if (!_rows.TryGetValue(KeyOf(traits), out var row) && !TryAdd(traits, frame, out row))
+        if (!RowsOf(traits).TryGetValue(traits.Id, out var row) && !TryAdd(traits, frame, out row))
             return null;
 
         ref var entity = ref _entities[row];
@@ -205,7 +206,7 @@ internal sealed class Scene
     }
 
     /// <summary>Whether a body was shown in this tick, or is kept.</summary>
-    public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && Stays(_entities[row]);
+    public bool Shows(BodyId body) => _bodyRows.TryGetValue(body.Value, out var row) && Stays(_entities[row]);
 
     /// <summary>Ends the collection: what was not shown is gone.</summary>
     public void End()
@@ -219,12 +220,12 @@ internal sealed class Scene
             GoneTick = Tick;
             entity.IsPresent = false;
             entity.IsKept = false;
-            _rows.Remove(KeyOf(_traits[row]));
+            RowsOf(_traits[row]).Remove(_traits[row].Id);
             _free.Add(row);
         }
     }
 
-    private static (bool IsBody, ulong Id) KeyOf(in EntityTraits traits) => (traits.Kind != EntityKind.Avatar, traits.Id);
+    private Dictionary<ulong, int> RowsOf(in EntityTraits traits) => traits.Kind == EntityKind.Avatar ? _playerRows : _bodyRows;
 
     private bool Stays(in SceneEntity entity) => entity.Tick == Tick || (_skipsKept && entity.IsKept);
 
@@ -249,7 +250,8 @@ internal sealed class Scene
             _ => traits.Item.IsStructure ? EntityGroup.Structures : EntityGroup.Drops,
         };
         row = _free.Count > 0 ? _free[^1] : _rowsEnd;
-        if (_rows.Count + (group == EntityGroup.Drops ? 2 * ReservedRows : group == EntityGroup.Players ? 0 : ReservedRows) >= EntitiesMax)
+        var reserved = group == EntityGroup.Drops ? 2 * ReservedRows : group == EntityGroup.Players ? 0 : ReservedRows;
+        if (_rowsEnd - _free.Count + reserved >= EntitiesMax)
             return false;
 
         if (_free.Count > 0)
@@ -257,7 +259,7 @@ internal sealed class Scene
         else
             _rowsEnd++;
 
-        _rows.Add(KeyOf(traits), row);
+        RowsOf(traits).Add(traits.Id, row);
         _traits[row] = traits;
         _teleportTicks[row] = 0;
         CameTick = Tick;
