@@ -22,7 +22,7 @@ internal sealed class GameStage(
     private const uint TicksPerPlayerSweep = 15;
 
     private readonly Wakefulness _wakefulness = new(context, regions, players, surroundings);
-    private readonly Population _population = new(context, regions, surroundings);
+    private readonly Population _population = new(context, regions, surroundings, handlersOff);
     private readonly Walkers _walkers = new(context, terrain, solids);
     private readonly List<(OwnedRegion Region, BodyId Id, Handler System)> _due = [];
 

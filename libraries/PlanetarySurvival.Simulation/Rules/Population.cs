@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Runs the game's rules of population for the cells around players (rule G9). A cell belongs to the region around its centre, which logs
 /// the visit in one frame with what the handler creates.
 /// </summary>
-internal sealed class Population(TickContext context, OwnedRegions regions, Surroundings surroundings)
+internal sealed class Population(TickContext context, OwnedRegions regions, Surroundings surroundings, IReadOnlySet<string> handlersOff)
 {
     /// <summary>Less than the edge of any cell, so that none is stepped over.</summary>
     private const double StepMetres = 40;
@@ -108,7 +108,8 @@ internal sealed class Population(TickContext context, OwnedRegions regions, Surr
 
         foreach (var rule in rules)
         {
-            if (VisitedCells.Has(region.Bodiless.Visits, cell, rule.Number) || _retryTicks.ContainsKey((cell.Id, rule.Number)))
+            if (VisitedCells.Has(region.Bodiless.Visits, cell, rule.Number) || handlersOff.Contains(rule.Name) ||
+                _retryTicks.ContainsKey((cell.Id, rule.Number)))
                 continue;
 
             var visits = VisitedCells.With(region.Bodiless.Visits, cell, rule.Number);
