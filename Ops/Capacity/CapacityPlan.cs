@@ -17,16 +17,15 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // Estimates for 2.0 GHz Xeon cores; faster ones need less. They are the baseline's 0.84 cores in "capacity 100 3 survival" and its
-    // 113,000 relayed datagrams a second on such cores, scaled by the measured ratios to it: 0.84 for the cores, and
-    // 0.72 for the CPU time of a relayed datagram.
+    // From "capacity 100 3 110 survival" on 2.0 GHz Xeon cores, where the game servers take 0.71 cores without the JIT compiler. Faster
+    // cores need less. The relay's share is what each further player adds.
     private const double CoresPerServer = 0.1;
     private const double CoresPerPlayer = 0.0041;
     private const double RelayCoresPerPlayer = (90 + SnapshotsPerSecond) / 155_000.0;
 
     // In that benchmark: the payload, and 28 bytes of IP and UDP for each snapshot.
     private const double SnapshotsPerSecond = 51;
-    private const double KilobitsPerPlayer = 117 + 12;
+    private const double KilobitsPerPlayer = 121 + 12;
 
     // About the busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
     private const double PeerKilobitsPerPlayer = 41;

@@ -17,10 +17,10 @@ public sealed class CapacityCommandTests
         Assert.Equal(servers, JsonSerializer.Deserialize<CapacityPlan>(run.Output, OpsJson.Options)!.GameServers);
     }
 
-    /// <summary>Half of 129 Mbit/s for 720 hours are 20,898 GB.</summary>
+    /// <summary>Half of 133 Mbit/s for 720 hours are 21,546 GB.</summary>
     [Fact]
     public async Task Traffic_is_paid_for_those_who_are_there() =>
-        Assert.Contains("$20,898", (await RunAsync("--presence", "0.5", "--traffic-price", "1")).Output, StringComparison.Ordinal);
+        Assert.Contains("$21,546", (await RunAsync("--presence", "0.5", "--traffic-price", "1")).Output, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("--players", "-1")]
