@@ -70,8 +70,8 @@ public sealed class GameClientOptions
     public GameTransport Transport { get; init; }
 
     /// <summary>
-    /// The game that this client shows. Without one, or in a world that runs another, the client sees none of the game's entities, items, pieces and
-    /// plants. Its player is still under the game's rules, but walks through plants.
+    /// The game that this client shows. Without one, or in a world that runs another, the client sees none of the game's entities,
+    /// items, pieces and plants. Its player is still under the game's rules, but walks through plants.
     /// </summary>
     public GameDefinition? Game { get; init; }
 
