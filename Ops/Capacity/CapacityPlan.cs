@@ -18,7 +18,7 @@ internal sealed record CapacityPlan(
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
     // From "capacity 100 3 110 survival" on 2.0 GHz Xeon cores, where the game servers take 0.71 cores without the JIT compiler. Faster
-    // cores need less. The relay's share is what each further player adds.
+    // cores need less. A relay forwards an estimated 155,000 datagrams a second on one such core.
     private const double CoresPerServer = 0.1;
     private const double CoresPerPlayer = 0.0041;
     private const double RelayCoresPerPlayer = (90 + SnapshotsPerSecond) / 155_000.0;

@@ -63,7 +63,7 @@ internal sealed class GameEntities
         var reach = (long)metres * WorldPosition.UnitsPerMetre;
         var (low, high) = (CellOf(place.Offset(-reach, -reach, -reach)), CellOf(place.Offset(reach, reach, reach)));
 
-        // A region has at most a few hundred cells with sleepers. Reading them all is cheaper than looking up the 40 around the place.
+        // A region has at most a few hundred cells with sleepers. Waking only replaces or removes a cell, which an enumeration allows.
         foreach (var ((x, y, z), first) in _cells)
         {
             if (x >= low.X && x <= high.X && y >= low.Y && y <= high.Y && z >= low.Z && z <= high.Z)

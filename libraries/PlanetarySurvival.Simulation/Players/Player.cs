@@ -44,7 +44,7 @@ internal sealed partial class Player(PlayerId id, string name, ulong session, ul
     /// <summary>Whether its client shows the game.</summary>
     public bool SeesGame => Client is { KnowsGame: true };
 
-    /// <summary>A client without the game can neither show nor predict its plants. Pieces protect property, so they stop every player.</summary>
+    /// <summary>A client without the game cannot show or predict plants. Pieces protect property, so they stop every player.</summary>
     public bool IgnoresPlants => Client is { KnowsGame: false };
 
     public Attendance Attendance { get; } = new();
