@@ -42,6 +42,22 @@ public sealed class ManifestTests
         Assert.Contains(read.Content.Items, item => item.Name == "spear");
     }
 
+    [Fact]
+    public void The_manifest_of_2_0_is_read_with_its_pieces_plants_and_streams()
+    {
+        var read = GameManifest.Read(File.ReadAllText(Fixtures.PathOf("3f13dab5", "Survival.manifest.json")));
+
+        Assert.Equal(["crawler", "outcrop"], read.ClientTypes.Select(type => type.Name));
+        Assert.Subset(GameDefinition.Of<Samples.Survival>().ClientSchema.ToHashSet(), read.ClientSchema.ToHashSet());
+        Assert.Contains(read.ClientLayouts, layout => layout is { Name: nameof(Samples.Outcrop), Size: 2 });
+        var wood = read.Content.ItemNamed("wood").Id;
+        Assert.Equal(
+            ["foundation 6 1", "floor 3 1", "wall 4 1", "doorway 4 3", "window 4 4", "stairs 4 10", "roof 3 3"],
+            read.Content.Pieces.Select(kind => $"{kind.Name} {kind.Cost[wood]} {kind.Boxes.Count}"));
+        Assert.Equal([("pine", 24u)], read.Content.Plants.Select(kind => (kind.Name, kind.Gives[wood])));
+        Assert.Equal(["1: 2000 B/s, 30 m, 4"], read.Streams.Select(one => $"{one.Number}: {one.BytesPerSecond} B/s, {one.Metres} m, {one.Nearest}"));
+    }
+
     private static IEnumerable<string> TypesOf(GameDefinition game) =>
         from type in game.ClientTypes.Append(game.Players)
             .Concat(game.Content.Structures.Select(kind => game.StructureOf(kind.Item.Number)))

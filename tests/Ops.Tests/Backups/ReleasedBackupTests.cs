@@ -5,7 +5,6 @@ using PlanetarySurvival.GameServer.Tests.Storage;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
-using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
@@ -44,12 +43,40 @@ public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<Bac
         Assert.Equal(["Planet:Seed is 42, but the world was created with 7."], await StartAsync(other, game, seed: 42));
     }
 
+    /// <summary>The tests of the game server list what those rows mean.</summary>
+    [Fact]
+    public async Task The_backup_of_2_0_restores_the_rows_of_its_world_and_its_own_planet()
+    {
+        var (database, dumped) = (await world.CreateEmptyAsync(), await world.CreateEmptyAsync());
+        await BackedUpWorld.ExecuteAsync(dumped, await File.ReadAllTextAsync(Fixtures.PathOf("3f13dab5", "world.sql")));
+
+        var restored = await world.RestoreAsync(database, Fixtures.PathOf("3f13dab5", "backup"));
+
+        Assert.Equal((0, ""), (restored.Code, restored.Errors));
+        Assert.Empty(await StartAsync(database, new SurvivalOnHills(), seed: 7));
+        Assert.Empty(await StartAsync(dumped, new SurvivalOnHills(), seed: 7));
+        string[] tables =
+        [
+            "players", "player_mail", "region_chunks", "region_lumps", "parcels", "posts", "planet_parts", "world_settings", "structure_events",
+        ];
+        foreach (var table in tables)
+        {
+            // After a restore, nobody is online.
+            var rows = $"SELECT string_agg(line, '' ORDER BY line) FROM (SELECT (to_jsonb(t) - 'online_incarnation')::TEXT AS line FROM {table} t) lines";
+            Assert.Equal(await BackedUpWorld.ScalarAsync<string>(dumped, rows), await BackedUpWorld.ScalarAsync<string>(database, rows));
+        }
+
+        Assert.StartsWith(
+            "The world was created with a game's own planet", (await StartAsync(database, new SurvivalWithClans(), seed: 7))[0], StringComparison.Ordinal);
+    }
+
     /// <summary>What a game server does with the database when it starts.</summary>
     private static async Task<IReadOnlyList<string>> StartAsync(string database, IGame game, ulong seed)
     {
         await using var source = NpgsqlDataSource.Create(database);
         await new MigrationRun(source, "GameServer", Migration.ReadAll(typeof(WorldCheck).Assembly)).ApplyAsync(default);
-        return await new WorldCheck(source, new Planet(seed, 8000), GameContent.Standard) { Game = new(new GameDefinition(game)) }
+        var definition = new GameDefinition(game);
+        return await new WorldCheck(source, definition.CreatePlanet(seed, 8000), GameContent.Standard) { Game = new(definition) }
             .FindConflictsAsync(default);
     }
 }
