@@ -7,7 +7,7 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 /// <summary>The bytes of one entry of the log: commands that are applied together, in order.</summary>
 /// <remarks><code>
 /// size  field
-///    1  Version   3. Versions 1 and 2 have the same layout without OpenEarly; 1 has no isolations
+///    1  Version   4. Earlier ones have the same layout; 1 and 2 have no OpenEarly, and 1 has no isolations
 ///    2  Count     at most CommandsPerEntryMax
 ///       Commands  kind (1), then its fields in the order of its constructor
 /// </code>
@@ -15,7 +15,7 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 internal static class MeshLogEntry
 {
     // An entry of a higher version stops a coordinator, so only a new MeshRelease.Generation may raise it.
-    public const byte Version = 3;
+    public const byte Version = 4;
 
     // Name, address and every fixed field of the largest command fit several times over.
     private const int CommandBytesMax = 1024;

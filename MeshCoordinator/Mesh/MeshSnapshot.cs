@@ -20,11 +20,11 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 /// From version 4 on it then says whether it is Cold (1).
 /// From version 5 on it then says whether it has a Reservation (1), and which. Before, only a region that is to Move has one.
 /// From version 6 on the Isolations come last: count (2), each its part and detail.
-/// Version 7 has the same layout, and is the one that is written. Releases before 2.0 refuse it.
+/// Versions 7 and 8 have the same layout. Version 8 is written, and releases before 3.0 refuse it.
 /// </code></remarks>
 internal static class MeshSnapshot
 {
-    private const byte Version = 7;
+    private const byte Version = 8;
     private const int HeaderBytes = 64;
     private const int NameBytes = 1 + MeshLimits.NameBytesMax;
     private const int ServerBytesMax = 1024;

@@ -25,20 +25,12 @@ internal sealed class RandomKeys(ClusterSecrets secrets, KeyHistory history)
             if (lost.Count > 0 && await history.HasWorldAsync(cancellation))
                 throw Refusal(secret, lost);
 
-            var keys = new Dictionary<string, byte[]>();
-            foreach (var key in missing)
-                keys[key] = await FindEarlierAsync(one.Namespace, key, cancellation) ?? Draw();
-            if (keys.Count > 0)
-                await secrets.AddAsync(secret, keys, cancellation);
+            if (missing.Count > 0)
+                await secrets.AddAsync(secret, missing.ToDictionary(key => key, _ => Draw()), cancellation);
             if (one.Keys.Intersect(Irreplaceable).Any())
                 await history.RecordKeysAsync(cancellation);
         }
     }
-
-    /// <summary>Release 1.3 kept the API key of a service that was added after the install in a secret of the same name.</summary>
-    private async Task<byte[]?> FindEarlierAsync(string space, string key, CancellationToken cancellation) =>
-        key.EndsWith("-api-key", StringComparison.Ordinal)
-        && (await secrets.ReadAsync(space, key, cancellation)).Data.TryGetValue(key, out var value) ? value : null;
 
     private static byte[] Draw() => Encoding.ASCII.GetBytes(RandomNumberGenerator.GetString(Alphabet, Length));
 

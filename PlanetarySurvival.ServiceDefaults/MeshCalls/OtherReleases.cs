@@ -10,8 +10,11 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// <summary>Refuses the gRPC calls of other releases, and tells a starting service whether there are any.</summary>
 public sealed partial class OtherReleases
 {
-    /// <summary>A GET of this path listens for such calls. It returns 204 if none came, or else 409 and the caller's address.</summary>
-    public const string ListenPath = "/other-releases";
+    /// <summary>
+    /// A GET of this path listens for such calls. It returns 204 if none came, or else 409 and the caller's address. A coordinator of another
+    /// generation returns 404, and so cannot confirm that its own mesh has stopped.
+    /// </summary>
+    public static readonly string ListenPath = $"/other-releases/v{MeshRelease.Generation}";
 
     /// <summary>A process that is refused calls each coordinator at least once a second.</summary>
     public static readonly TimeSpan ListensFor = TimeSpan.FromSeconds(3);

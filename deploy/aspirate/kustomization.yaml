@@ -54,10 +54,10 @@ patches:
       name: (game-server|gateway|mesh-coordinator-.*)
     patch: |
       - { op: replace, path: /spec/minReadySeconds, value: 15 }
-      # The script "apply" recognises a mesh of 1.3 or earlier by the lack of this label.
-      - { op: add, path: /metadata/labels/planetary-survival~1release, value: "2" }
-      - { op: add, path: /spec/selector/matchLabels/planetary-survival~1release, value: "2" }
-      - { op: add, path: /spec/template/metadata/labels/planetary-survival~1release, value: "2" }
+      # The script "apply" recognises a mesh of an earlier release by this label.
+      - { op: add, path: /metadata/labels/planetary-survival~1release, value: "3" }
+      - { op: add, path: /spec/selector/matchLabels/planetary-survival~1release, value: "3" }
+      - { op: add, path: /spec/template/metadata/labels/planetary-survival~1release, value: "3" }
       - op: add
         path: /spec/template/spec/containers/0/readinessProbe
         value: { httpGet: { path: /ready, port: http }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 4 }

@@ -1,12 +1,12 @@
 apiVersion: "v2"
 name: "planetary-survival"
-version: "2.0.0"
+version: "3.0.0"
 kubeVersion: ">= 1.18.0-0"
 description: "The Planetary Survival game server mesh"
 type: "application"
 keywords:
   - "aspire"
   - "kubernetes"
-appVersion: "2.0.0"
+appVersion: "3.0.0"
 deprecated: false
 dependencies: [{ name: platform, version: "*" }]

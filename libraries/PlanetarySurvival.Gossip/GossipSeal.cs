@@ -12,7 +12,7 @@ namespace PlanetarySurvival.Gossip;
 /// A sealed datagram. No nonce is used twice: the sender's number is drawn at random for each start of a process, and each counts.
 /// <code>
 /// offset  size  field
-///      0     1  Version    2
+///      0     1  Version    3
 ///      1     8  Sender     random; with Count the nonce of AES-256-GCM
 ///      9     4  Count      little-endian, from 1
 ///     13     n  the message, sealed
@@ -26,7 +26,7 @@ internal sealed class GossipSeal : IDisposable
     /// <summary>Senders whose counts are remembered, at least; the next ones push out those that were silent for longest.</summary>
     public const int SendersMax = 4096;
 
-    private const byte Version = 2;
+    private const byte Version = 3;
     private const int HeaderSize = 13;
     private const int NonceSize = 12;
     private const int TagSize = 16;

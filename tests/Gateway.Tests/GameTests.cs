@@ -19,7 +19,7 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
     {
         await fixture.ExecuteAsync("""
             DELETE FROM server_games; DELETE FROM world_settings; DELETE FROM world_content;
-            INSERT INTO world_settings (id, seed, radius_metres, generator_version, format_version) VALUES (1, 1, 8000, 1, 3);
+            INSERT INTO world_settings (id, seed, radius_metres, generator_version, format_version) VALUES (1, 1, 8000, 1, 4);
             INSERT INTO world_content (kind, number, name) VALUES ('item', 16, 'brick'), ('item', 3000, 'Magic hat'), ('structure', 32, 'storage')
             """);
         _key = await KeyAsync(OperatorRole.Admin);

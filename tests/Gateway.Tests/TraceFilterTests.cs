@@ -41,7 +41,7 @@ public sealed class TraceFilterTests
         foreach (var path in (string[])["/health", "/ready", "/metrics"])
             (await http.GetAsync(path, cancellation)).Dispose();
         using var heartbeat = new StringContent("", null, "application/grpc");
-        (await http.PostAsync("/planetary.mesh.v2.MeshCoordinator/Heartbeat", heartbeat, cancellation)).Dispose();
+        (await http.PostAsync("/planetary.mesh.v3.MeshCoordinator/Heartbeat", heartbeat, cancellation)).Dispose();
 
         // Without a traceparent header, as from a game client.
         using var client = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });

@@ -180,14 +180,14 @@ internal static class KubernetesShapes
     }
 
     /// <summary>
-    /// The chart recognises a mesh of 1.3 or earlier by the lack of this label. A selector cannot change, so the API server also refuses
+    /// The chart recognises a mesh of an earlier release by this label. A selector cannot change, so the API server also refuses
     /// a rolling update between releases with different values, as in a rollback or a sync by Argo CD.
     /// </summary>
     private static void MarkRelease(this KubernetesResource resource)
     {
         var deployment = (V1Deployment)resource.Workload;
         foreach (var labels in new[] { deployment.Labels(), deployment.Spec.Selector.MatchLabels, resource.Template.Metadata.Labels })
-            labels["planetary-survival/release"] = "2";
+            labels["planetary-survival/release"] = "3";
     }
 
     /// <summary>Tells the program who it is and where the others are, and has it started anew when its settings change.</summary>

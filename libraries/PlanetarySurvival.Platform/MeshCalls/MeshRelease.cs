@@ -6,7 +6,7 @@ namespace PlanetarySurvival.ServiceDefaults;
 public static class MeshRelease
 {
     /// <summary>The version in the names of the gRPC packages. It is also part of the key of the Raft port.</summary>
-    public const int Generation = 2;
+    public const int Generation = 3;
 
     /// <summary>Whether a call has failed because the peer is of another generation, which knows none of this one's services.</summary>
     public static bool IsOther(RpcException failure) => failure.StatusCode == StatusCode.Unimplemented;

@@ -10,7 +10,7 @@ public static class WorldSettingsSql
     /// <summary>
     /// The version of the stored format. A game server raises a world to it at its first start, and earlier releases then refuse the world.
     /// </summary>
-    public const int FormatVersion = 3;
+    public const int FormatVersion = 4;
 
     public const string Planet = "SELECT seed, planet_fingerprint, (SELECT count(*) FROM planet_parts) FROM world_settings";
 

@@ -72,7 +72,7 @@ public sealed class AspirateTests : IDisposable
             Assert.DoesNotContain(variable, objects.OfType<V1ConfigMap>().Single(one => one.Name() == $"{program}-env").Data);
             Assert.Equal(key, container.Env.Single(one => one.Name == variable).ValueFrom.SecretKeyRef.Key);
             Assert.Equal("/ready", container.ReadinessProbe.HttpGet.Path);
-            Assert.Equal("2", Deployment(program).Selector.MatchLabels["planetary-survival/release"]);
+            Assert.Equal("3", Deployment(program).Selector.MatchLabels["planetary-survival/release"]);
         }
 
         Assert.All(["game-server", "gateway"], name => Assert.Equal("0", Deployment(name).Strategy.RollingUpdate.MaxUnavailable.Value));

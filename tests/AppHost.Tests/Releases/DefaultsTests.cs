@@ -74,13 +74,14 @@ public sealed class DefaultsTests(HelmCluster cluster)
     [Theory]
     [InlineData(4, "platform.database.replicas=3", "Backups go to the volume")]
     [InlineData(3, "platform.backups.places={s3://bucket}", "set platform.backups.keysCopied to true")]
-    public async Task An_installation_of_the_last_release_is_upgraded_with_warnings_and_keeps_its_logins(int helm, string set, string note)
+    public async Task An_installation_that_began_on_1_3_is_upgraded_with_warnings_and_keeps_its_logins(int helm, string set, string note)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
-        await release.InstallEarlierAsync(HelmCluster.LastRelease, $"--set={set},platform.front.anyHost=true");
+        await release.InstallEarlierAsync(HelmCluster.OlderDefaults, $"--set={set},platform.front.anyHost=true");
         await release.StopAsync();
+        await release.UpgradeToLastReleaseAsync("--reuse-values");
 
-        var notes = await release.HelmAsync("upgrade", release.Name, release.Chart, "--reuse-values");
+        var notes = await release.HelmAsync("upgrade", release.Name, release.Chart, "--reuse-values", "--disable-openapi-validation");
 
         Assert.Contains(note, notes);
         Assert.Contains("sends passwords and tickets unencrypted", notes);

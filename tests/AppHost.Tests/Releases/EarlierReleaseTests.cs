@@ -8,7 +8,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Releases;
 
-/// <summary>The upgrade of a running mesh of release 1.3 is refused, and the commands that the refusal prints do it.</summary>
+/// <summary>The upgrade of a running mesh of release 2.0 is refused, and the commands that the refusal prints do it.</summary>
 [Collection<HelmCluster>]
 [Trait("Tier", "2")]
 public sealed class EarlierReleaseTests(HelmCluster cluster)
@@ -21,7 +21,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         "production region-primary", "production region-standby", "eks", "gke",
     ];
 
-    /// <summary>The short form has those with backups. The other tests have none.</summary>
+    /// <summary>The short form has those with backups in a bucket.</summary>
     public static TheoryData<int, string> Examples { get; } =
     [
         .. Soak.Or<IEnumerable<(int, string)>>(
@@ -40,7 +40,6 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
             release, "platform.allowPlaceholders=true,platform.front.queryService=ClusterIP,platform.registry=images.test",
             release.Files(values.Split(' ')));
         var keys = await release.KeysAsync();
-        var hasBackups = (await release.KubectlAsync("get", "cronjobs")).Contains("backup-weekly", StringComparison.Ordinal);
         var before = await VersionsAsync(release);
 
         var refusal = await release.RefuseAsync(release.Upgrade("platform.tag=next"));
@@ -55,13 +54,13 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         await release.AssertKeptAsync(keys);
         if (values.EndsWith("standby", StringComparison.Ordinal))
         {
-            Assert.DoesNotContain("backup-before", await release.KubectlAsync("get", "jobs"));
+            Assert.DoesNotContain("backup-before-3", await release.KubectlAsync("get", "jobs"));
             return;
         }
 
         var backup = await BackupAsync(release);
-        Assert.Equal("images.test/ops:1.3.0", backup.Image);
-        Assert.Matches(hasBackups ? "^--to=(s3|gs)://.*/weekly" : "^--to=nodelocal://", backup.Args[^1]);
+        Assert.Equal("images.test/ops:2.0.0", backup.Image);
+        Assert.Matches("^--to=(s3|gs)://.*/weekly", backup.Args[^1]);
     }
 
     [Fact]
@@ -75,7 +74,9 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
     public async Task A_mesh_without_backups_is_upgraded_on_a_bad_day_and_goes_back_only_after_another_stop(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
-        await InstallAsync(release, "parameters.gateway.gateway_image=studio.test:5000/door:7");
+        await InstallAsync(
+            release, "parameters.gateway.gateway_image=studio.test:5000/door:7,platform.backups.byDatabase=true,platform.database.join={elsewhere}");
+        await release.MakeKeysAsync();
         await release.KubectlAsync("scale", "statefulset/game-server", "--replicas=5");
         var journal = (await release.ClaimAsync("data-game-server-4")).Uid();
         await release.KubectlAsync("wait", "pod/game-server-4", "--for=create");
@@ -85,7 +86,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         var refusal = await release.RefuseAsync(["upgrade", release.Name, release.Chart, "--reuse-values"]);
         var stop = release.FollowAsync(refusal[..refusal.IndexOf("Back up", StringComparison.Ordinal)]);
         await release.KubectlAsync("wait", "pod/game-server-4", "--for=jsonpath={.metadata.deletionTimestamp}");
-        Assert.Contains("Stop the mesh", await release.RefuseAsync(release.Upgrade("platform.tag=2.0.0")));
+        Assert.Contains("Stop the mesh", await release.RefuseAsync(release.Upgrade("platform.tag=3.0.0")));
         Assert.Null((await release.Client.AppsV1.ReadNamespacedStatefulSetAsync("mesh-coordinator", release.Name)).DeletionTimestamp());
         await release.KubectlAsync("patch", "pod/game-server-4", """--patch={"metadata":{"finalizers":null}}""");
         await stop;
@@ -93,25 +94,25 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         // The images are remembered. No pod becomes ready here, so the second upgrade fails after it has applied everything.
         Assert.Contains(
             "These images are of the earlier release: studio.test:5000/door:7.",
-            await release.RefuseAsync(release.Upgrade("platform.tag=2.0.0")));
+            await release.RefuseAsync(release.Upgrade("platform.tag=3.0.0")));
         await release.FailAsync(
-            [.. release.Upgrade("platform.tag=2.0.0,parameters.gateway.gateway_image=door:8"), "--wait", "--timeout=1s"]);
+            [.. release.Upgrade("platform.tag=3.0.0,parameters.gateway.gateway_image=door:8"), "--wait", "--timeout=1s"]);
         await release.FollowAsync(refusal);
 
-        Assert.Equal("studio.test:5000/door:2.0.0 game-server:2.0.0 mesh-coordinator:2.0.0", await ImagesAsync(release));
+        Assert.Equal("studio.test:5000/door:3.0.0 game-server:3.0.0 mesh-coordinator:3.0.0", await ImagesAsync(release));
         var backup = await BackupAsync(release);
-        Assert.Equal(("ops:1.3.0", "--to=nodelocal://1/before-2/weekly"), (backup.Image, backup.Args[^1]));
+        Assert.Equal(("ops:2.0.0", "--to=nodelocal://1/before-3/weekly"), (backup.Image, backup.Args[^1]));
         await using (cluster.Plane.StartAutoscaler())
             await Wait.UntilAsync(async () => await ReplicasAsync(release) == "2 5 3", "the mesh has its former size");
 
-        await release.UpgradeAsync("platform.tag=2.0.1");
+        await release.UpgradeAsync("platform.tag=3.0.1");
         Assert.Equal("2 5 3", await ReplicasAsync(release));
         Assert.Matches("immutable|Forbidden", await release.FailAsync("rollback", release.Name, "1"));
-        Assert.Equal("studio.test:5000/door:2.0.0 game-server:2.0.1 mesh-coordinator:2.0.1", await ImagesAsync(release));
+        Assert.Equal("studio.test:5000/door:3.0.0 game-server:3.0.1 mesh-coordinator:3.0.1", await ImagesAsync(release));
 
         await release.StopAsync();
         await release.HelmAsync("rollback", release.Name, "1");
-        Assert.Equal("studio.test:5000/door:7 game-server:1.3.0 mesh-coordinator:1.3.0", await ImagesAsync(release));
+        Assert.Equal("studio.test:5000/door:7 game-server:2.0.0 mesh-coordinator:2.0.0", await ImagesAsync(release));
         Assert.Equal(journal, (await release.ClaimAsync("data-game-server-4")).Uid());
     }
 
@@ -126,7 +127,8 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         await using (var fill = database.CreateCommand("CREATE TABLE players AS SELECT 'ada lovelace' AS name"))
             await fill.ExecuteNonQueryAsync();
         await using var release = await cluster.NewReleaseAsync(helm);
-        await InstallAsync(release, $"platform.database.replicas=0,platform.database.connection={world}");
+        await InstallAsync(release, $"platform.backups.byDatabase=true,platform.database.replicas=0,platform.database.connection={world}");
+        await release.MakeKeysAsync();
 
         await release.FollowAsync(await release.RefuseAsync(release.Upgrade("platform.tag=next")));
 
@@ -144,9 +146,8 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
     {
         await using var release = await cluster.NewReleaseAsync(3);
 
-        // Only this chart takes the image of a service that it does not have.
-        await release.InstallEarlierAsync(HelmCluster.KeysInRevisions, "--set=parameters.shop.shop_image=shop:latest");
-        await release.KubectlAsync("annotate", "secrets", "--all", "--overwrite", "helm.sh/resource-policy=keep");
+        // The revision has the image of a service, as if its chart had been published with one.
+        await release.InstallEarlierAsync(HelmCluster.LastRelease, "--skip-schema-validation", "--set=parameters.shop.shop_image=shop:latest");
         await using var appHost = new AppHostProcess();
         appHost.Install("helm", "kubectl");
         File.Copy(cluster.Plane.AdminAccess, Path.Combine(appHost.Folder, "kubeconfig"));
@@ -155,7 +156,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         var (_, refusal) = await appHost.RunAsync(deploy);
 
         // The logger indents a message by six blanks.
-        var steps = Regex.Match(refusal, "(?s)cannot run beside 2.0.*(Stop the mesh.*Back up the world.*)Upgrade, which starts the mesh");
+        var steps = Regex.Match(refusal, "(?s)cannot run beside 3.0.*(Stop the mesh.*Back up the world.*)Upgrade, which starts the mesh");
         Assert.True(steps.Success, refusal);
         await release.FollowAsync(steps.Groups[1].Value.Replace("\n      ", "\n", StringComparison.Ordinal));
         Assert.Contains("'/parameters': additional properties 'shop' not allowed", await release.RefuseAsync(release.Upgrade()));
@@ -163,7 +164,7 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
     }
 
     private static Task InstallAsync(Release release, string set, params string[] files) =>
-        release.InstallEarlierAsync(HelmCluster.LastRelease, [.. files, $"--set=platform.tag=1.3.0,{set}"]);
+        release.InstallEarlierAsync(HelmCluster.LastRelease, [.. files, $"--set=platform.tag=2.0.0,platform.database.licence=none,{set}"]);
 
     private static Task<string> ImagesAsync(Release release) =>
         release.KubectlAsync("get", "deployments,statefulsets", Mesh, "--output=jsonpath={..image}");
@@ -175,5 +176,5 @@ public sealed class EarlierReleaseTests(HelmCluster cluster)
         "get", "deployments,statefulsets,cronjobs,jobs", "--output=jsonpath={range .items[*]}{.metadata.uid} {.metadata.generation} {end}");
 
     private static async Task<V1Container> BackupAsync(Release release) =>
-        (await release.Client.BatchV1.ReadNamespacedJobAsync("backup-before-2", release.Name)).Spec.Template.Spec.Containers.Single();
+        (await release.Client.BatchV1.ReadNamespacedJobAsync("backup-before-3", release.Name)).Spec.Template.Spec.Containers.Single();
 }

@@ -10,8 +10,11 @@ namespace PlanetarySurvival.AppHost.Tests.Releases;
 [CollectionDefinition]
 public sealed class HelmCluster : ICollectionFixture<HelmCluster>, IAsyncDisposable
 {
-    /// <summary>Release 1.3.</summary>
-    internal const string LastRelease = "3d4dd7ab";
+    /// <summary>Release 2.0.</summary>
+    internal const string LastRelease = "3f13dab5";
+
+    /// <summary>Release 1.3, the last that served plain HTTP by default and kept no key of its certificates' authority.</summary>
+    internal const string OlderDefaults = "3d4dd7ab";
 
     /// <summary>Release 1.2, the last whose revisions hold the keys. An installation that began with it still has them.</summary>
     internal const string KeysInRevisions = "29ded457";
@@ -41,7 +44,7 @@ public sealed class HelmCluster : ICollectionFixture<HelmCluster>, IAsyncDisposa
         return new Release(this, program!, helm, $"planet{++_releases}");
     }
 
-    /// <summary>The folder with the chart of one of the two commits above.</summary>
+    /// <summary>The folder with the chart of one of the commits above.</summary>
     internal string ChartOf(string commit) => Path.Combine(Folder, commit);
 
     /// <summary>Does what the job controller and a kubelet would, for the job that Helm waits for. Returns it, if there is one.</summary>
@@ -78,7 +81,7 @@ public sealed class HelmCluster : ICollectionFixture<HelmCluster>, IAsyncDisposa
     {
         await Plane.StartAsync("garbagecollector", "-horizontalpodautoscaling", "-disruption");
         await Plane.DefineOperatorKindsAsync();
-        foreach (var commit in (string[])[LastRelease, KeysInRevisions])
+        foreach (var commit in (string[])[LastRelease, OlderDefaults, KeysInRevisions])
         {
             await ChildProcess.RunAsync(
                 SourceRoot.Find(), ["sh", "-c", "git archive --prefix=$0/ $0:deploy/kubernetes | tar -x -C $1", commit, Folder]);

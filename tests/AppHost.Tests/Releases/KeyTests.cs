@@ -88,12 +88,12 @@ public sealed class KeyTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3, true)]
-    [InlineData(4, false)]
-    public async Task Rendered_manifests_take_over_from_1_3_and_make_no_new_keys_for_its_world(int helm, bool hasKeys)
+    [InlineData(3, HelmCluster.LastRelease, true)]
+    [InlineData(4, HelmCluster.OlderDefaults, false)]
+    public async Task Rendered_manifests_take_over_from_Helm_and_make_no_new_keys_for_its_world(int helm, string first, bool hasKeys)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
-        await release.InstallEarlierAsync(HelmCluster.LastRelease, NoClass);
+        await release.InstallEarlierAsync(first, NoClass);
         var created = (await release.ClaimAsync("data-cockroachdb-0")).CreationTimestamp();
         await release.StopAsync();
         var keys = await release.KeysAsync();
@@ -109,7 +109,7 @@ public sealed class KeyTests(HelmCluster cluster)
             return;
         }
 
-        // Release 1.3 did not keep the key of its certificates' authority.
+        // An installation that began on 1.3 lacks the key of its certificates' authority.
         WriteCopies();
         foreach (var problem in (string[])["lacks account-keys and backup-key", "certificate is missing"])
         {
@@ -127,13 +127,14 @@ public sealed class KeyTests(HelmCluster cluster)
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     [Trait("Run", "Soak")]
-    public async Task A_release_of_1_2_keeps_its_keys_although_its_revisions_have_older_ones(int helm)
+    public async Task An_installation_that_began_on_1_2_keeps_its_keys_although_its_revisions_have_older_ones(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
         await release.InstallWithKeysInRevisionsAsync();
+        await release.UpgradeToLastReleaseAsync();
         var keys = await ReplaceKeysAsync(release);
 
-        // No pod becomes ready here, so this fails after it has applied everything. The next upgrade compares with 1.2 again.
+        // No pod becomes ready here, so this fails after it has applied everything. The next upgrade compares with 2.0 again.
         await release.FailAsync([.. release.Upgrade(), "--wait", "--timeout=1s"]);
         await release.UpgradeAsync();
         await release.UpgradeAsync();
@@ -147,7 +148,7 @@ public sealed class KeyTests(HelmCluster cluster)
         await release.UpgradeAsync();
 
         // This revision has no keys that it could bring back.
-        await release.HelmAsync("rollback", release.Name, "3");
+        await release.HelmAsync("rollback", release.Name, "4");
         await release.HelmAsync("uninstall", release.Name);
         await release.InstallAsync();
         await release.UpgradeAsync();
@@ -156,40 +157,27 @@ public sealed class KeyTests(HelmCluster cluster)
 
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
-    public async Task A_key_that_was_saved_as_UTF_16_keeps_its_bytes(int helm)
+    public async Task An_installation_of_1_2_is_sent_through_2_0_and_keeps_its_keys_and_namespaces(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
         await release.InstallWithKeysInRevisionsAsync();
-        await release.SetKeyAsync("backup-key", [0xFF, 0xFE, .. Encoding.Unicode.GetBytes("a key\r\n")]);
+        await release.SetKeyAsync("backup-key", [0xFF, 0xFE, .. Encoding.Unicode.GetBytes("a key in UTF-16\r\n")]);
         var keys = await release.KeysAsync();
+        string[] namespaces = [$"namespace/{release.Name}", $"namespace/{release.Monitoring}"];
+        string[] listLives = ["get", .. namespaces, "--output=jsonpath={range .items[*]}{.metadata.uid} {.status.phase} {end}"];
+        var lives = await release.KubectlAsync(listLives);
 
-        await release.UpgradeAsync();
-        await release.UpgradeAsync();
+        Assert.Contains("Upgrade it to 2.0 first", await release.RefuseAsync(release.Upgrade()));
+        await release.UpgradeToLastReleaseAsync();
 
-        await release.AssertKeptAsync(keys);
-    }
-
-    /// <summary>As after "kubectl replace", or where Terraform manages the namespace.</summary>
-    [Theory]
-    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
-    [Trait("Run", "Soak")]
-    public async Task Secrets_and_namespaces_of_1_2_are_not_deleted_when_they_have_lost_their_annotations(int helm)
-    {
-        await using var release = await cluster.NewReleaseAsync(helm);
-        await release.InstallWithKeysInRevisionsAsync();
-        var keys = await release.KeysAsync();
-
+        // As after "kubectl replace", or where Terraform manages the namespaces. Without its annotations, Helm would delete what it has listed.
         for (var upgrade = 0; upgrade < 2; upgrade++)
         {
-            await release.KubectlAsync(
-                "patch", $"namespace/{release.Name}", "secret/mesh-secrets", "--type=merge",
-                """--patch={"metadata":{"annotations":null}}""");
-            if (upgrade == 0)
-                await release.FollowAsync(await release.RefuseAsync(release.Upgrade()));
+            await release.KubectlAsync(["patch", .. namespaces, "secret/mesh-secrets", "--type=merge", """--patch={"metadata":{"annotations":null}}"""]);
             await release.UpgradeAsync();
 
             await release.AssertKeptAsync(keys);
-            Assert.Null((await release.Client.CoreV1.ReadNamespaceAsync(release.Name)).DeletionTimestamp());
+            Assert.Equal(lives, await release.KubectlAsync(listLives));
         }
     }
 

@@ -52,10 +52,10 @@ public sealed class QuorumTests(HelmCluster cluster)
     [Theory]
     [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     [Trait("Run", "Soak")]
-    public async Task The_upgrade_from_1_3_waits_for_a_database_node(int helm)
+    public async Task The_upgrade_from_2_0_waits_for_a_database_node(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
-        await release.InstallEarlierAsync(HelmCluster.LastRelease, "--set=platform.database.replicas=3");
+        await release.InstallEarlierAsync(HelmCluster.LastRelease, "--set=platform.database.replicas=3,platform.database.licence=none");
         await release.StopAsync();
         await cluster.Plane.SetReadyAsync(release.Name, Database, 1);
 

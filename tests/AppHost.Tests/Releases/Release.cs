@@ -84,16 +84,20 @@ internal sealed class Release(HelmCluster cluster, string helm, int version, str
         Chart = Published.Chart;
     }
 
-    /// <summary>Installs the chart of release 1.2, and stops its mesh for the upgrade.</summary>
+    /// <summary>Upgrades a stopped mesh of 1.3 or earlier to 2.0, and stops that.</summary>
+    public async Task UpgradeToLastReleaseAsync(string values = "--reset-then-reuse-values")
+    {
+        await HelmAsync("upgrade", name, cluster.ChartOf(HelmCluster.LastRelease), NoValidation, values);
+        await WaitForPodsAsync();
+        await StopAsync();
+    }
+
+    /// <summary>Installs the chart of release 1.2, stops its mesh, and protects its certificates as the chart of 2.0 demands.</summary>
     public async Task InstallWithKeysInRevisionsAsync()
     {
         await InstallEarlierAsync(HelmCluster.KeysInRevisions);
         await StopAsync();
-
-        // That release did not tell Helm to keep its certificates.
-        var refusal = await RefuseAsync(Upgrade());
-        Assert.Contains("Helm could delete the secret root-tls", refusal);
-        await FollowAsync(refusal);
+        await KubectlAsync("annotate", "secrets", "--all", "--overwrite", "helm.sh/resource-policy=keep");
     }
 
     public Task StopAsync() =>

@@ -85,7 +85,7 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
         }
     }
 
-    /// <param name="isOfEarlierRelease">It then knows none of this release's routes.</param>
+    /// <param name="isOfEarlierRelease">It then has only a route of 2.0, which says that no other release calls it.</param>
     public static async Task<OneHandCoordinator> StartAsync(bool isOfEarlierRelease = false)
     {
         var coordinator = new OneHandCoordinator();
@@ -107,7 +107,11 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
             await Task.Delay(coordinator.Delay);
             await next(context);
         });
-        if (!isOfEarlierRelease)
+        if (isOfEarlierRelease)
+        {
+            coordinator._app.MapGet("/other-releases", Results.NoContent);
+        }
+        else
         {
             coordinator._app.MapGrpcService<OneHandCoordinator>();
             coordinator._app.MapGet(OtherReleases.ListenPath, Results.NoContent);

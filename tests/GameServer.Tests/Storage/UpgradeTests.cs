@@ -13,7 +13,7 @@ public sealed class UpgradeTests(WorldDatabase world) : IClassFixture<WorldDatab
     [Fact]
     public async Task One_coordinator_of_an_earlier_release_stops_the_server_before_it_changes_the_world()
     {
-        await StoreAsync(format: 2);
+        await StoreAsync(format: 3);
         await world.ExecuteAsync("DELETE FROM schema_migration WHERE number = 19");
         await using var upgraded = await OneHandCoordinator.StartAsync();
         await using var earlier = await OneHandCoordinator.StartAsync(isOfEarlierRelease: true);
@@ -24,14 +24,14 @@ public sealed class UpgradeTests(WorldDatabase world) : IClassFixture<WorldDatab
         var refusal = Assert.Single(server.Get<MigrationGate>().Conflicts);
         Assert.StartsWith($"The coordinator at {earlier.Address} runs another release", refusal, StringComparison.Ordinal);
         Assert.Contains(Step, refusal, StringComparison.Ordinal);
-        Assert.Equal(2, await world.ScalarAsync<int>(WorldSettingsSql.Format));
+        Assert.Equal(3, await world.ScalarAsync<int>(WorldSettingsSql.Format));
         Assert.Equal(0, await world.ScalarAsync<long>("SELECT count(*) FROM schema_migration WHERE number = 19"));
     }
 
     [Fact]
     public async Task Without_a_coordinator_the_server_waits_until_another_one_has_raised_the_format()
     {
-        await StoreAsync(format: 2);
+        await StoreAsync(format: 3);
         await using var waiting = await StartAsync($"https://127.0.0.1:{FreePorts.Next()}");
         await Wait.UntilAsync(() => waiting.Logs.Of("UpgradeCheck").Count > 0, "the server waits");
         Assert.False(waiting.Get<MigrationGate>().IsOpen);
@@ -40,13 +40,13 @@ public sealed class UpgradeTests(WorldDatabase world) : IClassFixture<WorldDatab
         await using var first = await StartAsync(coordinator.Address);
 
         await Wait.UntilAsync(() => waiting.Get<MigrationGate>().IsOpen, "the waiting server opens the world");
-        Assert.Equal(3, await world.ScalarAsync<int>(WorldSettingsSql.Format));
+        Assert.Equal(4, await world.ScalarAsync<int>(WorldSettingsSql.Format));
     }
 
     [Fact]
     public async Task In_a_raised_world_the_server_names_the_step_and_does_not_register_with_an_earlier_release()
     {
-        await StoreAsync(format: 3);
+        await StoreAsync(format: 4);
         await using var earlier = await OneHandCoordinator.StartAsync(isOfEarlierRelease: true);
 
         await using var server = await TestServer.StartAsync(

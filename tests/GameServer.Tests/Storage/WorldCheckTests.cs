@@ -72,7 +72,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
 
     [Theory]
     [InlineData("generator_version", "generator version is 1, but the world was created with 99")]
-    [InlineData("format_version", "format version is 3, but a later release has raised the world to 99")]
+    [InlineData("format_version", "format version is 4, but a later release has raised the world to 99")]
     public async Task A_world_of_a_newer_build_is_refused(string column, string reason)
     {
         await CheckAsync();
@@ -84,13 +84,14 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
+    [InlineData(3)]
     public async Task An_older_format_version_is_raised(int format)
     {
         await CheckAsync();
         await world.ExecuteAsync($"UPDATE world_settings SET format_version = {format}");
 
         Assert.Empty(await CheckAsync());
-        Assert.Equal(3, await world.ScalarAsync<int>("SELECT format_version FROM world_settings"));
+        Assert.Equal(4, await world.ScalarAsync<int>("SELECT format_version FROM world_settings"));
     }
 
     [Theory]

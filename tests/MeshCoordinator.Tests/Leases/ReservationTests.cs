@@ -49,7 +49,7 @@ public sealed class ReservationTests
             var bytes = MeshSnapshot.Write(state);
 
             Assert.True(MeshSnapshot.TryRead(bytes, out var read));
-            Assert.Equal((7, new FormerOwner(2, Given.Incarnation(1))), ((int)bytes[0], read.Regions[Given.Region].Reservation!.Value));
+            Assert.Equal((8, new FormerOwner(2, Given.Incarnation(1))), ((int)bytes[0], read.Regions[Given.Region].Reservation!.Value));
         }
     }
 

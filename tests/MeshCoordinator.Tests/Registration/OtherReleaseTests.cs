@@ -13,12 +13,12 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
 
-/// <summary>Real coordinators, and the calls that release 1.3 makes.</summary>
+/// <summary>Real coordinators, and the calls that release 2.0 makes.</summary>
 public sealed class OtherReleaseTests
 {
     private static readonly Marshaller<byte[]> Bytes = new(bytes => bytes, bytes => bytes);
     private static readonly Method<byte[], byte[]> Register =
-        new(MethodType.Unary, "planetary.mesh.v1.MeshCoordinator", "Register", Bytes, Bytes);
+        new(MethodType.Unary, "planetary.mesh.v2.MeshCoordinator", "Register", Bytes, Bytes);
 
     [Fact]
     public void Both_protocols_have_the_generation_in_their_names() => Assert.All(
@@ -33,7 +33,7 @@ public sealed class OtherReleaseTests
         await using var cluster = await CoordinatorCluster.StartAsync(world);
         await using var database = NpgsqlDataSource.Create(world);
         await database.ChangeRowsAsync("CREATE TABLE world_settings (format_version INT4 PRIMARY KEY)", [], default);
-        await database.ChangeRowsAsync("INSERT INTO world_settings VALUES (2)", [], default);
+        await database.ChangeRowsAsync("INSERT INTO world_settings VALUES (3)", [], default);
         var check = new UpgradeCheck(database, [cluster.GrpcAddress(0)], CoordinatorCluster.Secret, NullLogger.Instance);
         using var channel = MeshChannel.Create(cluster.GrpcAddress(0), CoordinatorCluster.Secret);
 

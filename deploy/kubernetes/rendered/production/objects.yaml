@@ -3009,7 +3009,7 @@ metadata:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "planet"
-    planetary-survival/release: "2"
+    planetary-survival/release: "3"
   name: "gateway"
   namespace: "planetary-survival"
 spec:
@@ -3019,7 +3019,7 @@ spec:
       app.kubernetes.io/name: "planetary-survival"
       app.kubernetes.io/component: "gateway"
       app.kubernetes.io/instance: "planet"
-      planetary-survival/release: "2"
+      planetary-survival/release: "3"
   strategy:
     rollingUpdate:
       maxSurge: 1
@@ -3035,7 +3035,7 @@ spec:
         app.kubernetes.io/component: "gateway"
         app.kubernetes.io/instance: "planet"
         planetary-survival/role: "gateway"
-        planetary-survival/release: "2"
+        planetary-survival/release: "3"
     spec:
       containers:
         - env:
@@ -3538,7 +3538,7 @@ metadata:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "planet"
-    planetary-survival/release: "2"
+    planetary-survival/release: "3"
   name: "game-server"
   namespace: "planetary-survival"
 spec:
@@ -3549,7 +3549,7 @@ spec:
       app.kubernetes.io/name: "planetary-survival"
       app.kubernetes.io/component: "game-server"
       app.kubernetes.io/instance: "planet"
-      planetary-survival/release: "2"
+      planetary-survival/release: "3"
   serviceName: "game-server-headless"
   template:
     metadata:
@@ -3560,7 +3560,7 @@ spec:
         app.kubernetes.io/component: "game-server"
         app.kubernetes.io/instance: "planet"
         planetary-survival/role: "game-server"
-        planetary-survival/release: "2"
+        planetary-survival/release: "3"
     spec:
       containers:
         - env:
@@ -3766,7 +3766,7 @@ metadata:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
-    planetary-survival/release: "2"
+    planetary-survival/release: "3"
   name: "mesh-coordinator"
   namespace: "planetary-survival"
 spec:
@@ -3777,7 +3777,7 @@ spec:
       app.kubernetes.io/name: "planetary-survival"
       app.kubernetes.io/component: "mesh-coordinator"
       app.kubernetes.io/instance: "planet"
-      planetary-survival/release: "2"
+      planetary-survival/release: "3"
   serviceName: "mesh-coordinator-headless"
   template:
     metadata:
@@ -3788,7 +3788,7 @@ spec:
         app.kubernetes.io/component: "mesh-coordinator"
         app.kubernetes.io/instance: "planet"
         planetary-survival/role: "mesh-coordinator"
-        planetary-survival/release: "2"
+        planetary-survival/release: "3"
     spec:
       containers:
         - env:

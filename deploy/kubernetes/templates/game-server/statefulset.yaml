@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
-    planetary-survival/release: "2"
+    planetary-survival/release: "3"
   name: "game-server"
   namespace: "{{ index .Values.platform `namespace` }}"
 spec:
@@ -19,7 +19,7 @@ spec:
       app.kubernetes.io/name: "{{ .Chart.Name }}"
       app.kubernetes.io/component: "game-server"
       app.kubernetes.io/instance: "{{ .Release.Name }}"
-      planetary-survival/release: "2"
+      planetary-survival/release: "3"
   serviceName: "game-server-headless"
   template:
     metadata:
@@ -30,7 +30,7 @@ spec:
         app.kubernetes.io/component: "game-server"
         app.kubernetes.io/instance: "{{ .Release.Name }}"
         planetary-survival/role: "game-server"
-        planetary-survival/release: "2"
+        planetary-survival/release: "3"
     spec:
       containers:
         - env:

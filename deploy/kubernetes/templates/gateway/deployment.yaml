@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
-    planetary-survival/release: "2"
+    planetary-survival/release: "3"
   name: "gateway"
   namespace: "{{ index .Values.platform `namespace` }}"
 spec:
@@ -16,7 +16,7 @@ spec:
       app.kubernetes.io/name: "{{ .Chart.Name }}"
       app.kubernetes.io/component: "gateway"
       app.kubernetes.io/instance: "{{ .Release.Name }}"
-      planetary-survival/release: "2"
+      planetary-survival/release: "3"
   strategy:
     rollingUpdate:
       maxSurge: 1
@@ -32,7 +32,7 @@ spec:
         app.kubernetes.io/component: "gateway"
         app.kubernetes.io/instance: "{{ .Release.Name }}"
         planetary-survival/role: "gateway"
-        planetary-survival/release: "2"
+        planetary-survival/release: "3"
     spec:
       containers:
         - env:

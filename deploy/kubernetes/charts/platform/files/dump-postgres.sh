@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The refusal of an upgrade from 1.3 prints this script between single quotes. It writes a backup that "ops restore" reads.
+# The refusal of an upgrade from 2.0 prints this script between single quotes. It writes a backup that "ops restore" reads.
 # A server before version 17 would refuse the setting that sed removes.
 set -euo pipefail
 world=$(printenv ConnectionStrings__world)

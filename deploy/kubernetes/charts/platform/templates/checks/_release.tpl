@@ -1,5 +1,18 @@
 {{/*
-Takes the top chart. Refuses to upgrade a mesh of 1.3 or earlier, whose workloads and pods lack the label planetary-survival/release.
+Refuses to upgrade an installation of 1.3 or earlier, running or stopped: only the chart of 2.0 takes over its keys and namespaces.
+Each later one has the account ops-keys, which Helm creates before any ConfigMap.
+*/}}
+{{- define "platform.checkOlderRelease" }}
+{{- if and (lookup "v1" "ConfigMap" .Values.namespace "mesh-settings") (not (lookup "v1" "ServiceAccount" .Values.namespace "ops-keys")) }}
+
+This installation is of release 1.3 or earlier. Upgrade it to 2.0 first, and then repeat this command.
+Release 2.0 is commit 3f13dab5. Its chart prints the steps, and its docs/upgrading.md describes them:
+  git worktree add ../planetary-survival-2.0 3f13dab5
+{{- end }}
+{{- end }}
+
+{{/*
+Takes the top chart. Refuses to upgrade a running mesh of 2.0, whose workloads and pods have another label planetary-survival/release.
 
 The printed steps delete those workloads, so that the upgrade creates them as an install does. No autoscaler would raise a count of zero,
 and the label is part of their selectors, which cannot change. Annotations of mesh-settings keep their images and size meanwhile.
@@ -8,13 +21,13 @@ and the label is part of their selectors, which cannot change. Annotations of me
 {{- $chart := .Subcharts.platform }}{{ $values := $chart.Values }}{{ $namespace := $values.namespace }}
 {{- $roles := list "gateway" "game-server" "mesh-coordinator" }}{{ $isRunning := false }}{{ $upgraded := 0 }}
 {{- $noted := lookup "v1" "ConfigMap" $namespace "mesh-settings" | dig "metadata" "annotations" dict }}
-{{- $images := get $noted "planetary-survival/earlier-images" | splitList "," | compact }}
-{{- $servers := get $noted "planetary-survival/earlier-servers" | int }}
+{{- $images := get $noted "planetary-survival/images-of-2" | splitList "," | compact }}
+{{- $servers := get $noted "planetary-survival/servers-of-2" | int }}
 {{- range $kind := list "v1/Pod" "apps/v1/Deployment" "apps/v1/StatefulSet" }}
 {{- range (lookup (dir $kind) (base $kind) $namespace "").items }}
 {{- $labels := .metadata.labels | default dict }}{{ $role := get $labels "app.kubernetes.io/component" }}
 {{- if not (and (has $role $roles) (eq (get $labels "app.kubernetes.io/instance") $.Release.Name)) }}
-{{- else if hasKey $labels "planetary-survival/release" }}{{ if .spec.template }}{{ $upgraded = add1 $upgraded }}{{ end }}
+{{- else if eq (get $labels "planetary-survival/release") "3" }}{{ if .spec.template }}{{ $upgraded = add1 $upgraded }}{{ end }}
 {{- else }}{{ $isRunning = true }}
 {{- with .spec.template }}{{ $images = prepend $images (first .spec.containers).image | uniq }}{{ end }}
 {{- if and .spec.replicas (eq $role "game-server") }}{{ $servers = int .spec.replicas }}{{ end }}
@@ -56,21 +69,21 @@ and the label is part of their selectors, which cannot change. Annotations of me
 
 {{- define "platform.upgradeSteps" }}
 {{- $release := .top.Release }}{{ $values := .top.Values.platform }}{{ $kubectl := print "kubectl -n " $values.namespace }}
-{{- $earlier := printf "app.kubernetes.io/instance=%s,!planetary-survival/release,app.kubernetes.io/component" $release.Name -}}
+{{- $earlier := printf "app.kubernetes.io/instance=%s,planetary-survival/release!=3,app.kubernetes.io/component" $release.Name -}}
 Nothing was changed.
-{{- if .isRunning }} This mesh is of release 1.3 or earlier, which cannot run beside 2.0.
+{{- if .isRunning }} This mesh is of release 2.0, which cannot run beside 3.0.
 Run these commands in bash, each only after the one before has succeeded. They can be repeated. See docs/upgrading.md.
 {{- end }}
 {{- with .next.stale }}
 
 These images are of the earlier release: {{ join ", " . }}.
-First build and push those of 2.0 with a new tag, such as {{ $.next.tag }}.
+First build and push those of 3.0 with a new tag, such as {{ $.next.tag }}.
 {{- end }}
 {{- if .isRunning }}
 
 Stop the mesh. Its volumes stay. The coordinators stop last, because the game servers need them to save:
-  {{ $kubectl }} annotate --overwrite configmap mesh-settings planetary-survival/earlier-servers={{ .servers }} \
-    planetary-survival/earlier-images={{ join "," .images }}
+  {{ $kubectl }} annotate --overwrite configmap mesh-settings planetary-survival/servers-of-2={{ .servers }} \
+    planetary-survival/images-of-2={{ join "," .images }}
 {{- if eq $values.scaling.provider "keda" }}
   {{ $kubectl }} delete scaledobject gateway game-server mesh-coordinator --ignore-not-found
 {{- end }}
@@ -101,25 +114,25 @@ Upgrade, which starts the mesh. If you use `aspire deploy` or a chart in another
 {{- if or .weekly $values.database.replicas -}}
 Back up the world {{ if .weekly }}to the folder weekly of platform.backups.places{{ else }}and download the backup{{ end }}.
 {{- " " }}That is the only way back. If the job does not complete, read its log:
-  {{ $kubectl }} delete job backup-before-2 --ignore-not-found && sleep 10
+  {{ $kubectl }} delete job backup-before-3 --ignore-not-found && sleep 10
 {{- if .weekly }}
-  {{ $kubectl }} create job backup-before-2 --from=cronjob/backup-weekly
+  {{ $kubectl }} create job backup-before-3 --from=cronjob/backup-weekly
 {{- else }}
   {{ $kubectl }} create -f - <<< {{ include "platform.backupWithoutPlace" . }}
 {{- end }}
-  {{ $kubectl }} wait job/backup-before-2 --for=condition=Complete --timeout=3h
+  {{ $kubectl }} wait job/backup-before-3 --for=condition=Complete --timeout=3h
 {{- if not .weekly }}
-  {{ $kubectl }} exec cockroachdb-0 -- tar -C /data/extern -c before-2 > before-2.tar
+  {{ $kubectl }} exec cockroachdb-0 -- tar -C /data/extern -c before-3 > before-3.tar
 {{- end }}
 {{- else -}}
 Back up the world and download the backup. That is the only way back. If the database is not PostgreSQL, use its own tools instead:
-  {{ $kubectl }} delete pod backup-before-2 --ignore-not-found
+  {{ $kubectl }} delete pod backup-before-3 --ignore-not-found
   {{ $kubectl }} create -f - <<< {{ include "platform.backupWithoutPlace" . }}
-  {{ $kubectl }} wait pod/backup-before-2 --for=condition=Ready --timeout=10m
-  {{ $kubectl }} exec backup-before-2 -- bash -c '
+  {{ $kubectl }} wait pod/backup-before-3 --for=condition=Ready --timeout=10m
+  {{ $kubectl }} exec backup-before-3 -- bash -c '
     {{- regexReplaceAll `(?m)^#.*\n` ($chart.Files.Get "files/dump-postgres.sh") "" | trim | nindent 4 }}
   ' > "$(date -u +%Y%m%dT%H%M%SZ).sql.gpg"
-  {{ $kubectl }} delete pod backup-before-2
+  {{ $kubectl }} delete pod backup-before-3
 {{- end }}
 {{- if not .weekly }}
 
@@ -129,15 +142,16 @@ Keep the key with it:
 {{- end }}
 
 {{/*
-What makes the backup if there are no backup jobs, as quoted JSON. The chart's database writes to its first node's volume, through the ops
-image that belongs to the running servers: `aspire deploy` has not pushed the new one yet. That image has no pg_dump for an external one.
+What makes the backup if there are no backup jobs, as quoted JSON. The chart's database, which then spans several clusters, writes to its first
+node's volume, through the ops image that belongs to the running servers: `aspire deploy` has not pushed the new one yet. That image has no
+pg_dump for an external one.
 */}}
 {{- define "platform.backupWithoutPlace" }}
 {{- $chart := .top.Subcharts.platform }}{{ $values := $chart.Values }}
 {{- $_ := set $values "backups" (dict "query" "") }}
-{{- $job := include "platform.opsJob" (list $chart "backup --to" (list "nodelocal://1/before-2") "weekly") | fromYaml }}
+{{- $job := include "platform.opsJob" (list $chart "backup --to" (list "nodelocal://1/before-3") "weekly") | fromYaml }}
 {{- $pod := $job.template }}{{ $container := first $pod.spec.containers }}
-{{- $object := dict "apiVersion" "batch/v1" "kind" "Job" "metadata" (dict "name" "backup-before-2") "spec" $job }}
+{{- $object := dict "apiVersion" "batch/v1" "kind" "Job" "metadata" (dict "name" "backup-before-3") "spec" $job }}
 {{- if not $values.database.replicas }}
 {{- $_ := set $container "image" (include "platform.publicImage" (list $values "postgres:18")) }}
 {{- $_ := set $container "args" (list "sleep" "infinity") }}{{ $_ := set $pod.spec "terminationGracePeriodSeconds" 1 }}

@@ -33,24 +33,13 @@ The namespace {{ $namespace }} has a world's volumes, but not its secret mesh-se
 Create the secret with your copies of the two keys below, then repeat this command. If you do not need that world, delete its volumes instead.
   kubectl -n {{ $namespace }} create secret generic mesh-secrets --from-file=account-keys --from-file=backup-key
 {{- end }}
-{{- /* An installation that began before 1.3 lists its secrets in its revisions. Helm deletes what the next revision does not list. */}}
-{{- $noted := lookup "v1" "ConfigMap" $namespace "mesh-settings" | dig "metadata" "annotations" dict }}
-{{- $mayBeListed := and .Release.IsUpgrade (not $account) (ne (get $noted "planetary-survival/keys-handed-over") "never") }}
 {{- range $name := concat (list "mesh-secrets" "monitoring-secrets") (include "platform.certificates" . | fromYaml | keys | sortAlpha) }}
 {{- $space := eq $name "monitoring-secrets" | ternary $.Values.monitoringNamespace $namespace }}
 {{- $live := (lookup "v1" "Secret" $space $name).metadata }}
-{{- if not $live }}
-{{- else if and $isOfHelm (contains `"kind":"ExternalSecret"` (toJson $live.ownerReferences)) }}
+{{- if and $live $isOfHelm (contains `"kind":"ExternalSecret"` (toJson $live.ownerReferences)) }}
 
 The secret {{ $name }} would be deleted together with its ExternalSecret. Release it, then repeat this upgrade:
   kubectl -n {{ $space }} delete externalsecret {{ $name }} --cascade=orphan
-{{- else if and $mayBeListed (not (dig "annotations" "helm.sh/resource-policy" "" $live)) }}
-{{- $isOfOperator := regexMatch `(external-secrets|cert-manager)\.io/` (toJson $live.annotations) }}
-{{- if or (include "platform.owns" (list $ (dict "metadata" $live))) (not $isOfOperator) }}
-
-Helm could delete the secret {{ $name }}. Protect it, then repeat this upgrade:
-  kubectl -n {{ $space }} annotate secret {{ $name }} helm.sh/resource-policy=keep
-{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -37,11 +37,8 @@ spec:
           args: {{- concat (list "secrets" (print "--namespace=" $namespace)) $args | toYaml | nindent 12 }}
 {{- end }}
 
-{{- /* To tell a world from a new installation, and to read the secret in which 1.3 kept the API key of a service that was added later. */}}
+{{- /* To tell a world from a new installation. */}}
 {{- define "platform.rightsForKeys" }}
 - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list] }
 - { apiGroups: [""], resources: [serviceaccounts], resourceNames: [ops-keys], verbs: [get, patch] }
-{{- range .Values.services }}
-- { apiGroups: [""], resources: [secrets], resourceNames: [{{ . }}-api-key], verbs: [get] }
-{{- end }}
 {{- end }}

@@ -7,13 +7,11 @@ Helm itself creates the release's. The node exporter and Fluent Bit have to see 
 {{- $isMissing := and (not $live) (dig "createNamespaces" true (omit $.Values)) (not (and $.Values.found.cluster (eq $name $.Release.Namespace))) }}
 {{- /*
 Helm deletes a namespace that the last revision listed and this one does not, if another tool has removed its annotations. So a ConfigMap records that it
-is listed. Up to 1.2, the policy deny-by-default did.
+is listed.
 */}}
 {{- $isListed := include "platform.owns" (list $ $live) }}{{ $record := print $.Release.Name "-owns-namespace" }}
 {{- if not (dig "metadata" "annotations" "helm.sh/resource-policy" "" $live) }}
-{{- range list (lookup "v1" "ConfigMap" $name $record) (lookup "networking.k8s.io/v1" "NetworkPolicy" $name "deny-by-default") }}
-{{- $isListed = or $isListed (include "platform.owns" (list $ .)) }}
-{{- end }}
+{{- $isListed = or $isListed (include "platform.owns" (list $ (lookup "v1" "ConfigMap" $name $record))) }}
 {{- end }}
 {{- if $isListed }}
 ---
