@@ -10,7 +10,7 @@ export CLUSTER_CACHE=${CLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/planetary-
 cache=$CLUSTER_CACHE
 logs=$checkout/artifacts/cluster
 work=$cache/run
-release=3d4dd7ab # 1.3
+release=3f13dab5 # 2.0
 
 # The control plane, the registry, DNS, the bucket and the players are at $outside. Node N is 10.250.0.1N, and its pods are in 10.244.N.0/24.
 outside=10.250.0.1

@@ -1,4 +1,4 @@
-# The drill's installation. It suits both the chart of 1.3 and the present one; the drill adds the four images of each.
+# The drill's installation. It suits both the chart of 2.0 and the present one; the drill adds the four images of each.
 platform:
   domain: drill.test
   front: { edgeHost: 10.251.0.1 }
@@ -9,7 +9,7 @@ platform:
   database:
     replicas: 0
     connection: Host=postgres;Database=world;Username=mesh
-  backups: { places: ["s3://backups/planet"], query: "", credentials: bucket }
+  backups: { places: ["s3://backups/planet"], query: "", credentials: bucket, keysCopied: true }
 
   # Grafana, kube-state-metrics and Fluent Bit have no stand-in, so their pods wait for their images.
   images:
