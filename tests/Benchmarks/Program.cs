@@ -4,13 +4,12 @@ using PlanetarySurvival.Benchmarks.Aged;
 using PlanetarySurvival.Benchmarks.Building;
 using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Clients;
+using PlanetarySurvival.Benchmarks.Comparing;
 using PlanetarySurvival.Benchmarks.Creatures;
 using PlanetarySurvival.Benchmarks.Crowds;
-using PlanetarySurvival.Benchmarks.Entrance;
 using PlanetarySurvival.Benchmarks.Links;
 using PlanetarySurvival.Benchmarks.Play;
 using PlanetarySurvival.Benchmarks.Start;
-using PlanetarySurvival.Benchmarks.Terrain;
 using PlanetarySurvival.Benchmarks.Trials;
 using PlanetarySurvival.Integration.Tests.Crashes;
 
@@ -22,19 +21,16 @@ if (!OperatingSystem.IsLinux())
 
 return args switch
 {
+    [.. var benchmark, "beside", var checkout] => await Comparison.RunAsync(benchmark, checkout),
     ["start"] => await StartFigures.RunAsync(busyLoopsPerCore: 0),
     ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
-    ["reload", var checkout] => await ReloadFigures.RunAsync(checkout, rounds: 3),
-    ["reload", var checkout, var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(checkout, number),
+    ["reload"] => await ReloadFigures.RunAsync(rounds: 3),
+    ["reload", var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(number),
+    ["logins"] => await LoginFigures.RunAsync(),
     ["capacity", .. var more] when Capacity(more) is { } run => await CapacityFigures.RunAsync(run),
-    ["capacity", .. var more, "beside", var checkout] when Capacity(more) is { } run =>
-        await CapacityFigures.CompareAsync(run, checkout, rounds: 3),
-    ["capacity", .. var more, "beside", var checkout, var rounds] when Capacity(more) is { } run && IsNumber(rounds, out var number) =>
-        await CapacityFigures.CompareAsync(run, checkout, number),
     ["overload"] => await OverloadFigures.RunAsync(players: 600, seconds: 150),
     ["overload", .. var more] when Numbers(more) is [var players, var seconds] => await OverloadFigures.RunAsync(players, seconds),
-    ["native"] => await NativeFigures.RunAsync(comparesSdk: true),
-    ["native", "comfort"] => await NativeFigures.RunAsync(comparesSdk: false),
+    ["native"] => await NativeFigures.RunAsync(),
     ["native-managed", var gateway] => await NativeFigures.PlayAsync(new Uri(gateway)),
     ["play"] => await PlayFigures.RunAsync(50, "good", 60),
     ["play", var bots, var network] when IsNumber(bots, out var number) => await PlayFigures.RunAsync(number, network, 60),
@@ -51,24 +47,19 @@ return args switch
     ["links"] => LinkFigures.Run(seeds: 4),
     ["links", var seeds] when IsNumber(seeds, out var number) => LinkFigures.Run(number),
     ["voice"] => VoiceFigures.Run(seeds: 4),
-    ["crowd", var checkout] => CrowdFigures.Run(checkout),
-    ["crowd", var checkout, "real"] => await RealCrowdFigures.RunAsync(checkout, playersFirst: 200, grows: true),
-    ["crowd", var checkout, var mode and ("real" or "cpu"), var players] when IsNumber(players, out var number) =>
-        await RealCrowdFigures.RunAsync(checkout, number, grows: mode == "real"),
+    ["crowd"] => CrowdFigures.Run(),
+    ["crowd", var mode and ("real" or "cpu"), var players] when IsNumber(players, out var number) =>
+        await RealCrowdFigures.RunAsync(number, grows: mode == "real"),
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
-    ["terrain", var checkout] => TerrainFigures.Run(checkout),
     ["building"] => Figure.Print([.. BuildingFigures.Measure(), .. await TownFailover.MeasureAsync()]),
     ["building", "alone"] => Figure.Print(BuildingFigures.Measure()),
     ["building", "native"] => await TownHost.RunAsync(),
     ["commands"] => await TownCommands.RunAsync(),
     ["timers"] => TimerFigures.Run(),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var rate, var seconds] =>
-        Baseline.Serve(way, new Traffic(clients, input, snapshot, rate), seconds),
+        BareTransports.Serve(way, new Traffic(clients, input, snapshot, rate), seconds),
     ["aged"] => await AgedFigures.RunAsync(),
-    ["entrance", var checkout] => await EntranceFigures.RunAsync(checkout),
-    ["arrival", var checkout] => await Arrival.RunAsync(checkout, players: 300),
-    ["arrival", var checkout, var players] when IsNumber(players, out var number) => await Arrival.RunAsync(checkout, number),
     _ => Help(),
 };
 
@@ -89,24 +80,20 @@ static CapacityRun? Capacity(string[] words, string? game = null) => Numbers(wor
 static int Help()
 {
     Console.Error.WriteLine("""
+        A benchmark prints its figures and their goals, and fails only if data is lost. Append "beside <folder>" to compare it with a built
+        checkout of the baseline, 3f13dab5. It then also fails if a cost has grown by more than its noise.
+
         start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
-        reload <folder> [rounds]
-                           seconds from saving a rule in the template's game until the world runs it, beside the packages of the
-                           checkout in <folder>; fails above 0.6 of that (3 rounds, five minutes)
+        reload [rounds]    seconds from saving a rule in the template's game until the world runs it (3 rounds, three minutes)
+        logins             password logins a second, with eight clients (30 s)
         capacity [players servers [seconds]] [survival]
                            CPU, memory, download, errors and lag of five or more relayed players with 50 in view, beside bare UDP sockets
-                           and LiteNetLib; fails below 88 inputs or 44 snapshots per player and second, or at a failover
-                           (200 players, 1 server, 60 s, without the game)
-        capacity [players servers [seconds]] [survival] beside <folder> [rounds]
-                           the same beside a mesh of the checkout in <folder>, whose services are built in Release; fails if a required
-                           ratio is missed (3 rounds, 12 minutes)
+                           and LiteNetLib (200 players, 1 server, 60 s, without the game)
         overload [players seconds]
-                           one server is offered more players than it can carry; fails if a session is lost or nobody is queued (600, 150 s)
-        native [comfort]   the C library beside that of release 1.3: the ground after a teleport, meshes in a frame, the first view and
-                           even motion, and the terrain in an eye's view (two minutes); without "comfort" also beside the managed SDK,
-                           with 50 players in view (one more minute); fails if a required figure is missed
+                           one server is offered more players than it can carry (600, 150 s)
+        native             the C library beside the managed SDK with 50 players in view, and the terrain in an eye's view (three minutes)
         play [bots network [seconds]]
-                           latency and prediction error in a full mesh, against the goals; network is one of the bots' profiles (50 bots, good, 60 s)
+                           latency and prediction error in a full mesh; network is one of the bots' profiles (50 bots, good, 60 s)
         play <bots> <network> among <light bots>
                            the same in a crowd that gathers at the spawn
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm
@@ -117,33 +104,23 @@ static int Help()
         moves [transfers] [drains] [restart] [vanish] [vanish-with-leader]
                            the gap between applied inputs in transfers, drains, a rolling restart and the loss of a server's machine,
                            on loopback and with a round trip of 60 ms (all five: six minutes)
-        update <folder>    a rolling update from another build of this release, whose services are built in Release in <folder>; fails if
-                           a session or acknowledged data is lost (three minutes)
-        links [seeds]      lag, bandwidth, hand motion and hits on narrow, distant and jittery links, in simulated time; fails if a
-                           required figure is missed (4 seeds)
-        voice              latency, missed frames, input lag and the tick with speakers; fails if a required figure is missed (two minutes)
-        crowd <folder>     in one process: what 100 to 1000 players in a 100 m square see and cost, beside the checkout in <folder>, whose
-                           benchmarks are built in Release; fails if a required figure is missed (two minutes)
-        crowd <folder> real [players]
-                           real processes: the CPU time of a crowd and the largest that one server holds, beside a mesh of that
-                           checkout; the crowd grows from 200 in steps of 50 (25 minutes)
-        crowd <folder> cpu <players>
-                           only the CPU time, for a crowd of this size (seven minutes)
+        update <folder>    a rolling update from another build of this release, whose services are built in <folder>; it has no costs to
+                           compare (three minutes)
+        links [seeds]      lag, bandwidth, hand motion and hits on narrow, distant and jittery links, in simulated time (4 seeds)
+        voice              latency, missed frames, input lag and the tick with speakers (two minutes)
+        crowd              in one process: what 100 to 1000 players in a 100 m square see and cost (one minute)
+        crowd cpu <players>
+                           real processes: the CPU time of a crowd on one server (three minutes)
+        crowd real <players>
+                           the same, and then the crowd grows in steps of 50 until the server no longer holds it (ten minutes from 200)
         creatures [seconds]
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
-        terrain <folder>   the standard planet's voxels and their cost, beside the checkout in <folder>, whose game server is built in
-                           Release; fails if a required figure is missed (one minute)
         building [alone]   a step inside a base, a base's download, and the tick with 100000 pieces; without "alone" also a failover of real
-                           servers; fails if a required figure is missed (one minute, or nine)
+                           servers (one minute, or nine)
         building native    the C library's calls for pieces, plants and voice, without bases and among 16 (four minutes)
         commands           the commands of ops that read or change a world, among 5000 and 650000 pieces (ten minutes)
         timers             a server's tick with 100000 waiting timers, and when all of them are overdue (20 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
-        entrance <folder>  password logins and the relay's CPU time, beside a mesh of the checkout in <folder>; fails if a required
-                           figure is missed (three minutes)
-        arrival <folder> [players]
-                           the time until a crowd plays that arrives at an idle mesh, beside that checkout; fails above half of its time,
-                           or if the machine cannot carry the crowd (300 players, five minutes)
         """);
     return 1;
 }

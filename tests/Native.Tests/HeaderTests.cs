@@ -95,7 +95,6 @@ public sealed partial class HeaderTests
     [Theory]
     [Trait("Tier", "2")]
     [InlineData("samples/Cpp/walk.cpp")]
-    [InlineData("tests/Benchmarks/Clients/comfort.cpp")]
     [InlineData("tests/Benchmarks/Clients/native.cpp")]
     [InlineData("tests/platforms/godot/bridge.cpp")]
     public Task The_programs_in_Cpp_compile_without_warnings(string file)

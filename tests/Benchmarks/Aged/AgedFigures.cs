@@ -22,14 +22,15 @@ internal static class AgedFigures
     private const int Kills = 15;
     private const double RatioMax = 1.5;
 
-    /// <summary>Shown, but not limited: regions that no player is near open last, on purpose.</summary>
+    /// <summary>It has no goal: regions that no player is near open last, on purpose.</summary>
     private const string AllRegions = "last region";
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
     public static async Task<int> RunAsync()
     {
-        var (young, aged) = (await MeasureAsync(days: 36.5), await MeasureAsync(days: 365));
+        var (young, lostYoung) = await MeasureAsync(days: 36.5);
+        var (aged, lostAged) = await MeasureAsync(days: 365);
         Console.WriteLine($"\n{"median in ms",-14}{"a tenth",10}{"a year",10}{"ratio",8}");
         foreach (var (name, time) in aged)
         {
@@ -37,10 +38,11 @@ internal static class AgedFigures
                 CultureInfo.InvariantCulture, $"{name,-14}{young[name],10:0.00}{time,10:0.00}{time / young[name],8:0.00}"));
         }
 
-        return aged.All(figure => figure.Key == AllRegions || figure.Value <= RatioMax * young[figure.Key]) ? 0 : 1;
+        var worst = aged.Where(figure => figure.Key != AllRegions).Max(figure => figure.Value / young[figure.Key]);
+        return Figure.Print([new("the highest ratio", worst, Max: RatioMax), Figure.Loss("inputs lost", lostYoung + lostAged)]);
     }
 
-    private static async Task<OrderedDictionary<string, double>> MeasureAsync(double days)
+    private static async Task<(OrderedDictionary<string, double> Figures, long InputsLost)> MeasureAsync(double days)
     {
         await using var mesh = await RunningMesh.StartAsync(ServerPair.Names.Length);
         await using var database = await mesh.OpenDatabaseAsync();
@@ -79,14 +81,11 @@ internal static class AgedFigures
         Console.WriteLine($"{days:0} days, {await size.ExecuteScalarAsync()}: a newcomer has dropped, built and killed a crawler.");
         crowd.End();
         var report = await crowd.ReportAsync();
-        if (report.Inputs.Lost + report.Inputs.SafeBroken > 0)
-            throw new InvalidOperationException("Acknowledged inputs were lost.");
-
         var pauses = kills.ConvertAll(kill => LongestPause(report, kill.At, kill.Regions));
         Console.WriteLine($"The longest pause of each failover: {string.Join(", ", pauses.Select(one => (int)one.TotalMilliseconds))} ms.");
         figures["failover"] = Median(pauses);
         figures[AllRegions] = Median(kills.ConvertAll(kill => kill.Regions));
-        return figures;
+        return (figures, report.Inputs.Lost + report.Inputs.SafeBroken);
     }
 
     /// <summary>Of any player, among the gaps between applied inputs that overlap a failover.</summary>

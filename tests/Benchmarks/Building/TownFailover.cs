@@ -19,7 +19,12 @@ internal static class TownFailover
     {
         var pieces = from x in new[] { -90, 90 } from z in new[] { -90, 90 } from piece in Town.Bases(AgedWorld.Planet, 20, x, z) select piece;
         var (without, with) = (await PauseAsync([]), await PauseAsync(Town.Rows(pieces)));
-        return [new("a failover's pause without pieces, median, ms", without), new("among the towns, over that", with / without, Max: 1.2)];
+        return
+        [
+            new("a failover's pause without pieces, median, ms", without.Pause),
+            new("among the towns, over that", with.Pause / without.Pause, Max: 1.2),
+            Figure.Loss("inputs lost", without.InputsLost + with.InputsLost),
+        ];
     }
 
     /// <summary>Starts two servers on a world that has these rows.</summary>
@@ -38,7 +43,7 @@ internal static class TownFailover
         return mesh;
     }
 
-    private static async Task<double> PauseAsync(ChunkEdits[] rows)
+    private static async Task<(double Pause, long InputsLost)> PauseAsync(ChunkEdits[] rows)
     {
         await using var mesh = await StartAsync(rows);
         var servers = new ServerPair(mesh);
@@ -54,8 +59,6 @@ internal static class TownFailover
         var report = await crowd.ReportAsync();
         var pauses = kills.ConvertAll(kill => AgedFigures.LongestPause(report, kill.At, kill.Regions).TotalMilliseconds);
         Console.WriteLine($"With {rows.Length} chunks of pieces, the longest pause of each failover: {string.Join(", ", pauses.Select(one => (int)one))} ms.");
-        return report.Inputs.Lost + report.Inputs.SafeBroken == 0
-            ? pauses.Order().ElementAt(Kills / 2)
-            : throw new InvalidOperationException("Acknowledged inputs were lost.");
+        return (pauses.Order().ElementAt(Kills / 2), report.Inputs.Lost + report.Inputs.SafeBroken);
     }
 }

@@ -11,7 +11,7 @@ internal static class TownHost
 {
     public static async Task<int> RunAsync()
     {
-        var host = await NativeLibraries.CompileAsync("Building/town", await NativeLibraries.BuildCurrentAsync());
+        var host = await NativeHost.CompileAsync("Building/town");
         return Figure.Print([.. await MeasureAsync(host, basesPerTown: 0), .. await MeasureAsync(host, basesPerTown: 4)]);
     }
 

@@ -11,7 +11,6 @@ internal static class OverloadFigures
 
     private static readonly string[] Gauges = ["active_players", "login_queue_length", "server_load", "snapshot_rate_hz", "server_fps_avg"];
 
-    /// <summary>Exit code 0 if no session and no input was lost, and all others wait in the queue.</summary>
     public static async Task<int> RunAsync(int players, int seconds)
     {
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", "10000");
@@ -32,10 +31,10 @@ internal static class OverloadFigures
         var inputsLost = report.Inputs.Lost + report.Inputs.SafeBroken + light.InputsLost;
         Console.WriteLine($"""
 
-            {players} players offered: {playing} play, {light.Queued} wait in the queue; {lost} sessions and {inputsLost} inputs lost
+            {players} players offered: {playing} play
             SDK bots: input latency {report.Age.Milliseconds.P50:0} / {report.Age.Milliseconds.P99:0} ms (p50 / p99)
             """);
-        return lost + inputsLost == 0 && light.Queued > 0 ? 0 : 1;
+        return Figure.Print([new("players in the queue", light.Queued, Min: 1), new("sessions lost", lost, Max: 0), Figure.Loss("inputs lost", inputsLost)]);
     }
 
     private static string Gauge(string[] metrics, string name)

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Benchmarks.Clients;
 /// <summary>The terrain in an eye's view, by default and with the preset for standalone headsets.</summary>
 internal static class EyeFigures
 {
-    /// <summary>Prints the table, and returns the figures that have a requirement.</summary>
+    /// <summary>Prints the table, and returns the figures that have a goal.</summary>
     public static Figure[] Measure(Planet planet)
     {
         Console.WriteLine(
@@ -20,8 +20,8 @@ internal static class EyeFigures
         var worst = Measure("standalone headset", planet, preset, places: 101);
         return
         [
-            new("draw calls of the preset (at most 60)", worst.DrawCalls, Max: EyeBudget.MeshesMax),
-            new("triangles of the preset (at most 200,000)", worst.Triangles, Max: EyeBudget.TrianglesMax),
+            new("draw calls of the preset", worst.DrawCalls, Max: EyeBudget.MeshesMax),
+            new("triangles of the preset", worst.Triangles, Max: EyeBudget.TrianglesMax),
         ];
     }
 

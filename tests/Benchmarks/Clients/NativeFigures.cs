@@ -30,15 +30,11 @@ internal static class NativeFigures
     /// <summary>These updates count like those while meshing. Without them, the 99th percentile would rest on one or two frames.</summary>
     private const int JoinSeconds = 10;
 
-    /// <summary>Also runs <see cref="ComfortFigures"/> and <see cref="EyeFigures"/>.</summary>
-    public static async Task<int> RunAsync(bool comparesSdk)
+    /// <summary>Also runs <see cref="EyeFigures"/>.</summary>
+    public static async Task<int> RunAsync()
     {
-        var current = await NativeLibraries.BuildCurrentAsync();
-        var host = await NativeLibraries.CompileAsync("Clients/native", current);
-        var comfort = await NativeLibraries.CompileAsync("Clients/comfort", current);
-        var releasedComfort = await NativeLibraries.CompileAsync("Clients/comfort", await NativeLibraries.BuildReleasedAsync());
-        var planet = new Planet(seed: 20261123, radiusMetres: 8000);
-        var figures = EyeFigures.Measure(planet).ToList();
+        var host = await NativeHost.CompileAsync("Clients/native");
+        var eye = EyeFigures.Measure(new Planet(seed: 20261123, radiusMetres: 8000));
 
         // The mesh and the bots inherit these cores. The last one stands for a player's device, which runs neither. Shared cores differ
         // in speed by up to a factor of two, so all clients get the same one. An affinity mask names only the first 64.
@@ -47,13 +43,7 @@ internal static class NativeFigures
         await ChildProcess.RunAsync(SourceRoot.Find(), ["taskset", "-apc", $"0-{Math.Max(0, device - 1)}", $"{Environment.ProcessId}"]);
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", $"{2 * Others}");
         await using var mesh = await RunningMesh.StartAsync(servers: 1);
-        await using (var highlands = await RunningMesh.StartAsync(servers: 1, configure: all => ServerProgram.Use(all, "PlanetServer")))
-            figures.AddRange(await ComfortFigures.MeasureAsync(mesh, highlands, planet, [.. core, releasedComfort], [.. core, comfort]));
-        if (comparesSdk)
-            figures.AddRange(await CompareSdkAsync(mesh, core, host));
-
-        Console.WriteLine();
-        return Figure.Print(figures);
+        return Figure.Print([.. eye, .. await CompareSdkAsync(mesh, core, host)]);
     }
 
     private static async Task<Figure[]> CompareSdkAsync(RunningMesh mesh, string[] core, string host)
@@ -80,10 +70,10 @@ internal static class NativeFigures
 
         return
         [
-            new("CPU of the C library over the SDK's (at most 1.2)", native.Cpu / managed.Cpu, Max: 1.2),
-            new($"the same in the last {SteadySeconds} s (at most 1.2)", native.SteadyCpu / managed.SteadyCpu, Max: 1.2),
-            new("peak MB of the C library (at most 100)", native.Megabytes, Max: 100),
-            new("its update, p99 in ms (at most 2)", native.UpdateAt(percent: 99), Max: 2),
+            new("CPU of the C library over the SDK's", native.Cpu / managed.Cpu, Max: 1.2),
+            new($"the same in the last {SteadySeconds} s", native.SteadyCpu / managed.SteadyCpu, Max: 1.2),
+            new("peak MB of the C library", native.Megabytes, Max: 100),
+            new("its update, p99 in ms", native.UpdateAt(percent: 99), Max: 2),
         ];
     }
 

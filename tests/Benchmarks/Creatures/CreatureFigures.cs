@@ -38,9 +38,12 @@ internal static class CreatureFigures
         Console.WriteLine(
             "server          awake  moving  p50 us  p99 us  mean us  worst us  plain ticks  bytes in those  bytes per second in all");
         Array.ForEach(stages, stage => stage.Print());
-        var (asleep, awake) = (stages[1].Percentile(0.5) / stages[0].Percentile(0.5), stages[3].Percentile(0.5) * Second / 1e6);
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"Asleep: {asleep:0.00} times an empty tick. Awake: {awake:0.00} of a tick."));
-        return asleep <= 1.2 && awake < 0.5 && stages[3].PlainBytes + stages[4].PlainBytes == 0 ? 0 : 1;
+        return Figure.Print(
+        [
+            new("asleep, over an empty tick", stages[1].Percentile(0.5) / stages[0].Percentile(0.5), Max: 1.2),
+            new("awake, share of a tick's period", stages[3].Percentile(0.5) * Second / 1e6, Max: 0.5),
+            new("bytes allocated in plain ticks", stages[3].PlainBytes + stages[4].PlainBytes, Max: 0),
+        ]);
     }
 
     private sealed class Stage

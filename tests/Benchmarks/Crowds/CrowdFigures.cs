@@ -3,53 +3,38 @@ using PlanetarySurvival.Simulation.Tests.Crowds;
 
 namespace PlanetarySurvival.Benchmarks.Crowds;
 
-/// <summary>What players see in a crowd and what it costs, in one process without sockets, beside another build.</summary>
+/// <summary>What players see in a crowd and what it costs, in one process without sockets.</summary>
 internal static class CrowdFigures
 {
-    /// <summary>For the tick, the builds and crowds take turns so many times. The median counts.</summary>
+    /// <summary>For the tick, the crowds take turns so many times. The median counts.</summary>
     private const int Rounds = 7;
 
     /// <summary>What congestion control settles at on a link of 64 kbit/s.</summary>
     private const int NarrowKilobits = 60;
 
-    public static int Run(string checkout)
+    public static int Run()
     {
-        if (!Checkout.HasBuilt(checkout, ["tests/Benchmarks"]))
-            return 1;
-
-        var other = new OtherBuild(Path.GetDirectoryName(Checkout.ProgramOf(checkout, "tests/Benchmarks"))!);
         Console.WriteLine("In one process, without sockets. Errors of heads are in cm.\n");
         Console.WriteLine($"{"",-40} kbit/s  shown  nearest: Hz  error  all: error    p99  vanish/s  rows/s");
-        var old300 = Print("300, old", other.Run(Crowd(300)));
-        Print("300, protocol 5", new CrowdTrial(300).Run());
-        var new300 = Print("300", Crowd(300).Run());
-        Print("300, shedding load, old", other.Run(Crowd(300) with { SnapshotInterval = 3 }));
+        var crowd300 = Print("300", Crowd(300).Run());
         Print("300, shedding load", (Crowd(300) with { SnapshotInterval = 3 }).Run());
-        Print("100 at 64 kbit/s, old", other.Run(Crowd(100) with { LinkKilobits = NarrowKilobits }));
         var narrow = Print("100 at 64 kbit/s", (Crowd(100) with { LinkKilobits = NarrowKilobits }).Run());
-        Print("1000, old", other.Run(Crowd(1000)));
-        var new1000 = Print("1000", Crowd(1000).Run());
+        var crowd1000 = Print("1000", Crowd(1000).Run());
         Print("1000, budget of 116 kbit/s", (Crowd(1000) with { BudgetKilobits = 116 }).Run());
-        Print("200 on a corner, old", other.Run(Crowd(200) with { IsOnCorner = true }));
         var corner200 = Print("200 on a corner", (Crowd(200) with { IsOnCorner = true }).Run());
-        Print("800 on a corner, old", other.Run(Crowd(800) with { IsOnCorner = true }));
         var corner800 = Print("800 on a corner", (Crowd(800) with { IsOnCorner = true }).Run());
 
-        var ticks = Enumerable.Range(0, Rounds).Select(_ => (
-            Old: other.Run(Timed(Crowd(1000))).TickMilliseconds,
-            New: Timed(Crowd(1000)).Run().TickMilliseconds,
-            Small: Timed(Crowd(100)).Run().TickMilliseconds)).ToArray();
+        var ticks = Enumerable.Range(0, Rounds)
+            .Select(_ => (Large: Timed(Crowd(1000)).Run().TickMilliseconds, Small: Timed(Crowd(100)).Run().TickMilliseconds)).ToArray();
         Console.WriteLine();
         return Figure.Print(
         [
-            new("300 players: the nearest five, Hz", new300.NearHertz, Min: 40),
-            new("  their head error, over the old build's", new300.NearMetres / old300.NearMetres, Max: Figure.OverBaselineMax),
+            new("300 players: the nearest five, Hz", crowd300.NearHertz, Min: 40),
             new("100 players at 64 kbit/s: the nearest five, Hz", narrow.NearHertz, Min: 20),
-            new("1000 players: others shown", new1000.Shown, Min: 999),
-            new("  kbit/s", new1000.Kilobits, Max: 256),
-            new("  the tick, ms", Median(ticks.Select(round => round.New))),
-            new("  over the old build's", Median(ticks.Select(round => round.New / round.Old)), Max: Figure.OverBaselineMax),
-            new("  cost per player, over that with 100", Median(ticks.Select(round => round.New / round.Small / 10)), Max: 1.5),
+            new("1000 players: others shown", crowd1000.Shown, Min: 999),
+            new("  kbit/s", crowd1000.Kilobits, Max: 256),
+            new("  the tick, ms", Median(ticks.Select(round => round.Large))),
+            new("  cost per player, over that with 100", Median(ticks.Select(round => round.Large / round.Small / 10)), Max: 1.5),
             new("on a corner: players who vanish", corner200.Vanishings + corner800.Vanishings, Max: 0),
             new("  rows per player with 800, over those with 200", corner800.Rows / corner200.Rows, Max: 1.5),
         ]);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Integration.Tests.Crashes;
 
@@ -22,33 +21,16 @@ internal static class PlayFigures
         foreach (var line in CrowdTable.Lines(report, []))
             Console.WriteLine(line);
         Console.WriteLine();
-        return Print(report) ? 0 : 1;
-    }
-
-    private static bool Print(CrowdReport r)
-    {
-        var isLoopback = r.Network == new Client.Links.NetworkConditions().ToString();
-        Goal[] goals =
+        var isLoopback = report.Network == new Client.Links.NetworkConditions().ToString();
+        return Figure.Print(
         [
-            new("players connected at the end", r.Players, r.Bots, AtLeast: true),
-            new("disconnects", r.Disconnects, 0),
-            new("inputs lost", r.Inputs.Lost + r.Inputs.SafeBroken, 0),
-            new("input age in its snapshot, p99, ticks", r.Age.Ticks.P99, isLoopback ? 2 : null),
-            new("prediction correction, p99, m", r.CorrectionMetres.P99, 0.05),
-            new("remote head error, p99, m", r.Others.HeadMetres.P99, null),
-            new("remote hand error, p99, m", r.Others.HandMetres.P99, null),
-        ];
-
-        Console.WriteLine($"{"",-46}{"measured",10}{"goal",10}");
-        foreach (var goal in goals)
-            Console.WriteLine($"{goal.What,-46}{Text(goal.Reached),10}{(goal.Bound is { } bound ? Text(bound) : "-"),10}{(goal.IsReached ? "" : "  missed")}");
-        return goals.All(goal => goal.IsReached);
-    }
-
-    private static string Text(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
-
-    private sealed record Goal(string What, double Reached, double? Bound, bool AtLeast = false)
-    {
-        public bool IsReached => Bound is not { } bound || (AtLeast ? Reached >= bound : Reached <= bound);
+            new("players connected at the end", report.Players, Min: report.Bots),
+            new("disconnects", report.Disconnects, Max: 0),
+            Figure.Loss("inputs lost", report.Inputs.Lost + report.Inputs.SafeBroken),
+            new("input age in its snapshot, p99, ticks", report.Age.Ticks.P99, Max: isLoopback ? 2 : double.MaxValue),
+            new("prediction correction, p99, m", report.CorrectionMetres.P99, Max: 0.05),
+            new("remote head error, p99, m", report.Others.HeadMetres.P99),
+            new("remote hand error, p99, m", report.Others.HandMetres.P99),
+        ]);
     }
 }

@@ -4,7 +4,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Benchmarks.Start;
 
-/// <summary>The time from saving a rule in the template's game until the world runs it, beside the packages of another build.</summary>
+/// <summary>The time from saving a rule in the template's game until the world runs it.</summary>
 internal sealed class ReloadFigures(string game)
 {
     // A programmer tries a change before making the next one.
@@ -13,22 +13,14 @@ internal sealed class ReloadFigures(string game)
     private ChildProcess _appHost = null!;
     private int _edits;
 
-    public static async Task<int> RunAsync(string checkout, int rounds)
-    {
-        var old = await MeasureAsync(Path.GetFullPath(checkout), rounds);
-        var current = await MeasureAsync(SourceRoot.Find(), rounds);
-        return Figure.Print([new("time until a saved rule is live, over the old build's", current / old, Max: 0.6)]);
-    }
-
-    private static async Task<double> MeasureAsync(string checkout, int rounds)
+    public static async Task<int> RunAsync(int rounds)
     {
         var folder = Directory.CreateTempSubdirectory("planetary-reload-");
-        using var feed = new PackageFeed(Path.Combine(folder.FullName, "packages")) { Checkout = checkout };
+        using var feed = new PackageFeed(Path.Combine(folder.FullName, "packages"));
         try
         {
-            Console.WriteLine(checkout);
             await feed.CreateGameAsync(Path.Combine(folder.FullName, "game"));
-            return await new ReloadFigures(Path.Combine(folder.FullName, "game")).MeasureAsync(rounds);
+            return Figure.Print([new("mean, s", await new ReloadFigures(Path.Combine(folder.FullName, "game")).MeasureAsync(rounds))]);
         }
         finally
         {

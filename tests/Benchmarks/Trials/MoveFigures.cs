@@ -27,7 +27,6 @@ internal sealed class MoveFigures(RunningMesh mesh)
     private readonly Dictionary<string, long> _vanishedAt = [];
     private readonly List<(string Name, DateTimeOffset From, DateTimeOffset Until)> _steps = [];
 
-    /// <summary>Exit code 0 if no input was lost.</summary>
     public static async Task<int> RunAsync(string[] phases)
     {
         await using var mesh = await RunningMesh.StartAsync();
@@ -43,7 +42,7 @@ internal sealed class MoveFigures(RunningMesh mesh)
         CrowdReport[] reports = [await near.ReportAsync(), await far.ReportAsync()];
         figures.Print("loopback", reports[0]);
         figures.Print("60 ms round trip", reports[1]);
-        return reports.Sum(report => report.Inputs.Lost + report.Inputs.SafeBroken) == 0 ? 0 : 1;
+        return Figure.Print([Figure.Loss("inputs lost", reports.Sum(report => report.Inputs.Lost + report.Inputs.SafeBroken))]);
 
         RunningMesh.Crowd Begin(string prefix, int delay) => mesh.Begin(
             BotsPerCrowd, "good",

@@ -13,6 +13,7 @@ internal sealed class RollingUpdate : IDisposable
     private const int Bots = 12;
     private const int Coordinators = 3;
 
+    private static readonly string[] _services = ["MeshCoordinator", "GameServer", "Gateway"];
     private static readonly string[] _crowd = ["--behaviours", "cross=4,dig=2,build=2,fight=2,crowd=1,automate=1"];
 
     // The old restarts meet tables that the new build has migrated and Raft entries that it has written, as a pod may during a rollout. The order of
@@ -35,11 +36,10 @@ internal sealed class RollingUpdate : IDisposable
     {
     }
 
-    /// <summary>Exit code 0 if no session and nothing acknowledged was lost or doubled.</summary>
     /// <param name="checkout">A checkout of this release in which the three programs are built.</param>
     public static async Task<int> RunAsync(string checkout)
     {
-        if (!Checkout.HasBuilt(checkout, Checkout.Services))
+        if (!Checkout.HasBuilt(checkout, _services))
             return 1;
 
         var theirs = AssemblyName.GetAssemblyName(Checkout.ProgramOf(checkout, "GameServer") + ".dll").Version!;
@@ -51,12 +51,12 @@ internal sealed class RollingUpdate : IDisposable
         }
 
         using var update = new RollingUpdate();
-        return await update.PlayAsync(checkout) ? 0 : 1;
+        return Figure.Print(await update.PlayAsync(checkout));
     }
 
     public void Dispose() => _links.Delete(recursive: true);
 
-    private async Task<bool> PlayAsync(string checkout)
+    private async Task<Figure[]> PlayAsync(string checkout)
     {
         await using var mesh = await RunningMesh.StartAsync(configure: resources => StartFrom(checkout, resources));
         var coordinators = MeshMap.Coordinators(mesh.App, Coordinators);
@@ -87,19 +87,27 @@ internal sealed class RollingUpdate : IDisposable
         var returned = (await late.ReportAsync()).Players;
 
         var report = promises.Report;
-        var isKept = promises.Print(Console.WriteLine);
-        Console.WriteLine($"{"longest pause in ms, if 250 or more",-70}{report.Pauses.Select(pause => pause.Milliseconds).DefaultIfEmpty().Max(),10:0}");
-        Console.WriteLine($"{"sessions lost",-70}{report.Disconnects,10}");
-        Console.WriteLine($"{"clients that could not log in afterwards",-70}{Bots - returned,10}");
-        return isKept && report is { Disconnects: 0, Failures: 0, Inputs.Lost: 0, Players: Bots } && returned == Bots;
+        return
+        [
+            TrialFigures.Losses(promises),
+            Figure.Loss("inputs lost", report.Inputs.Lost),
+            new("longest pause in ms, if 250 or more", report.Pauses.Select(pause => pause.Milliseconds).DefaultIfEmpty().Max()),
+            new("sessions lost", report.Disconnects, Max: 0),
+            new("failures of bots", report.Failures, Max: 0),
+            new("clients that could not log in afterwards", Bots - returned, Max: 0),
+        ];
     }
 
     private void StartFrom(string checkout, IResourceCollection resources)
     {
-        foreach (var (resource, project, executable) in Checkout.ServicesIn(resources))
+        foreach (var resource in resources)
         {
-            _programs[resource] = (Checkout.ProgramOf(checkout, project), executable.Command);
-            executable.Command = Link(resource, _programs[resource].Old);
+            if (resource.Annotations.OfType<ExecutableAnnotation>().LastOrDefault() is not { } executable ||
+                !_services.Contains(Path.GetFileName(executable.Command)))
+                continue;
+
+            _programs[resource.Name] = (Checkout.ProgramOf(checkout, Path.GetFileName(executable.Command)), executable.Command);
+            executable.Command = Link(resource.Name, _programs[resource.Name].Old);
         }
     }
 

@@ -1,22 +1,25 @@
 using System.Diagnostics;
 using PlanetarySurvival.Integration.Tests.Crashes;
 
-namespace PlanetarySurvival.Benchmarks.Entrance;
+namespace PlanetarySurvival.Benchmarks.Start;
 
 /// <summary>Password logins of clients that keep the gateway busy, for a second and for a second of its whole process's CPU time.</summary>
-internal sealed record Logins(double PerSecond, double PerCoreSecond, double HashMilliseconds)
+internal static class LoginFigures
 {
     private const int Clients = 8;
+    private const int Rounds = 3;
 
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(3);
 
-    public static Figure[] Compare((Logins Old, Logins New)[] rounds) =>
-    [
-        new("logins a second and core, over the old build's", rounds.Average(r => r.New.PerCoreSecond / r.Old.PerCoreSecond), Min: 4),
-        new("logins a second, over the old build's", rounds.Average(r => r.New.PerSecond / r.Old.PerSecond), Min: 4),
-    ];
+    public static async Task<int> RunAsync()
+    {
+        await using var mesh = await RunningMesh.StartAsync();
+        for (var round = 0; round < Rounds; round++)
+            await PrintRoundAsync(mesh);
+        return 0;
+    }
 
-    public static async Task<Logins> MeasureAsync(RunningMesh mesh)
+    private static async Task PrintRoundAsync(RunningMesh mesh)
     {
         using var gateway = mesh.App.CreateHttpClient("gateway", "http");
         var accounts = Enumerable.Range(0, Clients).Select(_ => new Account($"p{Guid.NewGuid():n}"[..12], "a long password")).ToArray();
@@ -32,7 +35,9 @@ internal sealed record Logins(double PerSecond, double PerCoreSecond, double Has
                 await PostAsync("/v1/sessions", account);
         }));
         var used = mesh.ProcessorTime("gateway") - before;
-        return new(count / since.Elapsed.TotalSeconds, count / used.TotalSeconds, 1000 * (Hashing() - hashingBefore) / count);
+        var (perSecond, hash) = (count / since.Elapsed.TotalSeconds, 1000 * (Hashing() - hashingBefore) / count);
+        Console.WriteLine(FormattableString.Invariant(
+            $"{perSecond:0.0} logins a second, {count / used.TotalSeconds:0.0} for each core; {hash:0.0} ms for a hash"));
 
         double Hashing() => mesh.Threads("gateway").Where(thread => thread.Name == "passwords").Sum(thread => thread.Seconds);
 
@@ -42,9 +47,6 @@ internal sealed record Logins(double PerSecond, double PerCoreSecond, double Has
             answer.EnsureSuccessStatusCode();
         }
     }
-
-    public override string ToString() => FormattableString.Invariant(
-        $"{PerSecond:0.0} logins a second, {PerCoreSecond:0.0} for each core; {HashMilliseconds:0.0} ms for a hash");
 
     private sealed record Account(string Name, string Password);
 }

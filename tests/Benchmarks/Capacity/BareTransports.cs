@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Benchmarks.Capacity;
 /// The CPU time of a server that only carries a crowd's datagrams, over plain sockets or LiteNetLib. The server is a process of its own;
 /// this one has the clients.
 /// </summary>
-internal static class Baseline
+internal static class BareTransports
 {
     private const int WarmSeconds = 4;
 
@@ -47,7 +47,7 @@ internal static class Baseline
         var program = Environment.ProcessPath!;
         var start = new ProcessStartInfo(program) { RedirectStandardOutput = true };
         if (Path.GetFileNameWithoutExtension(program) == "dotnet")
-            start.ArgumentList.Add(typeof(Baseline).Assembly.Location);
+            start.ArgumentList.Add(typeof(BareTransports).Assembly.Location);
         int[] numbers = [traffic.Clients, traffic.InputBytes, traffic.SnapshotBytes, traffic.SnapshotsPerSecond, seconds];
         foreach (var argument in (string[])["transport-server", way, .. numbers.Select(number => $"{number}")])
             start.ArgumentList.Add(argument);
