@@ -13,15 +13,14 @@ internal static class BotsSetup
     /// Adds bots in one process, which starts when players can join. A crowd at the spawn takes the place of the light ones. Adds nothing
     /// if both counts are 0.
     /// </summary>
-    public static void AddBots<TProject>(
-        this IDistributedApplicationBuilder builder, string name, int count, int crowd, IResourceBuilder<ProjectResource> gateway,
+    public static void AddBots(
+        this IDistributedApplicationBuilder builder, string name, string projectPath, int count, int crowd, IResourceBuilder<ProjectResource> gateway,
         IEnumerable<IResourceBuilder<ProjectResource>> gameServers)
-        where TProject : IProjectMetadata, new()
     {
         if (count + crowd == 0)
             return;
 
-        var bots = builder.AddProgram<TProject>(name)
+        var bots = builder.AddProgram(name, new BuiltProject(builder, projectPath))
             .WithArgs("--count", $"{Math.Clamp(count, 1, SdkBotsMax)}", "--gateway", gateway.GetEndpoint("http").NumericUrl())
             .WithAnnotation(new MayFinish());
         if (crowd > 0)

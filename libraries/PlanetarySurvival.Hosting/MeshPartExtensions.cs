@@ -14,7 +14,10 @@ using PlanetarySurvival.Hosting.Watching;
 
 namespace Aspire.Hosting;
 
-/// <summary>The parts of a mesh. Any resource with a connection string can be its database or its cache.</summary>
+/// <summary>
+/// The parts of a mesh. Any resource with a connection string can be its database or its cache. A project's path starts at the AppHost's folder, and
+/// the AppHost must reference that project, so that it is built.
+/// </summary>
 public static class MeshPartExtensions
 {
     /// <summary>Adds <c>world</c>: what <c>ConnectionStrings:world</c> names, else CockroachDB in a container, else PostgreSQL.</summary>
@@ -26,34 +29,37 @@ public static class MeshPartExtensions
         mesh.AddConfigured("cache") ?? mesh.ApplicationBuilder.AddCache(mesh.NamePart("cache"), mesh.Resource.Launch);
 
     /// <summary>Adds <c>mesh-coordinator-N</c>, the Raft group that assigns regions and fails them over.</summary>
-    /// <typeparam name="TProject">The project that calls <c>CoordinatorHost.RunAsync</c>.</typeparam>
-    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddCoordinators<TProject>(
-        this IResourceBuilder<PlanetaryMeshResource> mesh, IResourceBuilder<IResourceWithConnectionString> database)
-        where TProject : IProjectMetadata, new()
+    /// <remarks><c>projectPath</c> is the project file of the program that calls <c>CoordinatorHost.RunAsync</c>.</remarks>
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddCoordinators(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, string projectPath, IResourceBuilder<IResourceWithConnectionString> database)
     {
         var (builder, launch) = (mesh.ApplicationBuilder, mesh.Resource.Launch);
         if (!launch.Publishes && !launch.IsPart(database.Resource))
             launch.External = ExternalWorld.AddTo(builder, launch, database.Resource);
 
-        return mesh.Resource.Coordinators = builder.AddCoordinators<TProject>(
-            "mesh-coordinator", launch.Coordinators, launch, coordinator => coordinator
+        return mesh.Resource.Coordinators = builder.AddCoordinators(
+            "mesh-coordinator", new BuiltProject(builder, projectPath), launch.Coordinators, launch, coordinator => coordinator
                 .WithDatabase(database, mesh.Resource)
                 .WithMeshSecret(mesh.Resource.MeshSecret)
                 .WithKill()
                 .WithStopRequest(launch));
     }
 
+    /// <summary>The same for a class in <c>Projects</c>, which Aspire generates for a project reference.</summary>
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddCoordinators<TProject>(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, IResourceBuilder<IResourceWithConnectionString> database)
+        where TProject : IProjectMetadata, new() => mesh.AddCoordinators(new TProject().ProjectPath, database);
+
     /// <summary>Adds <c>game-server-N</c>, which simulate the regions.</summary>
-    /// <typeparam name="TProject">The project that calls <c>GameServerHost.RunAsync</c>.</typeparam>
-    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddGameServers<TProject>(
-        this IResourceBuilder<PlanetaryMeshResource> mesh, IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
+    /// <remarks><c>projectPath</c> is the project file of the program that calls <c>GameServerHost.RunAsync</c>.</remarks>
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddGameServers(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, string projectPath, IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
         IResourceBuilder<IResourceWithConnectionString> database, IResourceBuilder<IResourceWithConnectionString> cache)
-        where TProject : IProjectMetadata, new()
     {
         var (builder, launch) = (mesh.ApplicationBuilder, mesh.Resource.Launch);
 
         // Nothing waits for the coordinators: programs find the leader by themselves, and must be able to restart while one is down.
-        var servers = builder.AddGameServers<TProject>("game-server", launch.GameServers, launch, server => mesh.WaitFor(server
+        var servers = builder.AddGameServers("game-server", new BuiltProject(builder, projectPath), launch.GameServers, launch, server => mesh.WaitFor(server
             .WithDatabase(database, mesh.Resource)
             .WithStore("cache", cache, mesh.Resource.KnownCache ??= cache)
             .WithCoordinators(launch.Listed(coordinators))
@@ -71,15 +77,20 @@ public static class MeshPartExtensions
         return mesh.Resource.GameServers = servers;
     }
 
-    /// <summary>Adds <c>gateway</c>, which serves accounts, the HTTP API and the UDP relay.</summary>
-    /// <typeparam name="TProject">The project that calls <c>GatewayHost.RunAsync</c>.</typeparam>
-    public static IResourceBuilder<ProjectResource> AddGateway<TProject>(
+    /// <summary>The same for a class in <c>Projects</c>, which Aspire generates for a project reference.</summary>
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddGameServers<TProject>(
         this IResourceBuilder<PlanetaryMeshResource> mesh, IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
         IResourceBuilder<IResourceWithConnectionString> database, IResourceBuilder<IResourceWithConnectionString> cache)
-        where TProject : IProjectMetadata, new()
+        where TProject : IProjectMetadata, new() => mesh.AddGameServers(new TProject().ProjectPath, coordinators, database, cache);
+
+    /// <summary>Adds <c>gateway</c>, which serves accounts, the HTTP API and the UDP relay.</summary>
+    /// <remarks><c>projectPath</c> is the project file of the program that calls <c>GatewayHost.RunAsync</c>.</remarks>
+    public static IResourceBuilder<ProjectResource> AddGateway(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, string projectPath, IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
+        IResourceBuilder<IResourceWithConnectionString> database, IResourceBuilder<IResourceWithConnectionString> cache)
     {
         var (builder, launch) = (mesh.ApplicationBuilder, mesh.Resource.Launch);
-        var gateway = builder.AddGateway<TProject>(mesh.NamePart("gateway"), launch)
+        var gateway = builder.AddGateway(mesh.NamePart("gateway"), new BuiltProject(builder, projectPath), launch)
             .WithDatabase(database, mesh.Resource)
             .WithStore("cache", cache, mesh.Resource.KnownCache ??= cache)
             .WithCoordinators(launch.Listed(coordinators))
@@ -94,6 +105,12 @@ public static class MeshPartExtensions
         return mesh.Resource.Gateway = gateway;
     }
 
+    /// <summary>The same for a class in <c>Projects</c>, which Aspire generates for a project reference.</summary>
+    public static IResourceBuilder<ProjectResource> AddGateway<TProject>(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
+        IResourceBuilder<IResourceWithConnectionString> database, IResourceBuilder<IResourceWithConnectionString> cache)
+        where TProject : IProjectMetadata, new() => mesh.AddGateway(new TProject().ProjectPath, coordinators, database, cache);
+
     /// <summary>Adds Prometheus, Alertmanager and Grafana, unless <c>MeshHost:Monitoring</c> is false. The chart always has them.</summary>
     public static IResourceBuilder<PlanetaryMeshResource> WithMonitoring(this IResourceBuilder<PlanetaryMeshResource> mesh)
     {
@@ -103,14 +120,18 @@ public static class MeshPartExtensions
     }
 
     /// <summary>Adds <c>play</c>, which shows the game in a browser. It is not published.</summary>
-    /// <typeparam name="TProject">The project that calls <c>PlayHost.RunAsync</c>.</typeparam>
-    public static IResourceBuilder<PlanetaryMeshResource> WithPlay<TProject>(this IResourceBuilder<PlanetaryMeshResource> mesh)
-        where TProject : IProjectMetadata, new()
+    /// <remarks><c>projectPath</c> is the project file of the program that calls <c>PlayHost.RunAsync</c>.</remarks>
+    public static IResourceBuilder<PlanetaryMeshResource> WithPlay(this IResourceBuilder<PlanetaryMeshResource> mesh, string projectPath)
     {
+        var project = new BuiltProject(mesh.ApplicationBuilder, projectPath);
         if (!mesh.Resource.Launch.Publishes)
-            mesh.ApplicationBuilder.AddPlay<TProject>(mesh.Resource);
+            mesh.ApplicationBuilder.AddPlay(project, mesh.Resource);
         return mesh;
     }
+
+    /// <summary>The same for a class in <c>Projects</c>, which Aspire generates for a project reference.</summary>
+    public static IResourceBuilder<PlanetaryMeshResource> WithPlay<TProject>(this IResourceBuilder<PlanetaryMeshResource> mesh)
+        where TProject : IProjectMetadata, new() => mesh.WithPlay(new TProject().ProjectPath);
 
     /// <summary>
     /// Rebuilds the game server when a file of its project or of a referenced one is saved, and replaces the running servers while players

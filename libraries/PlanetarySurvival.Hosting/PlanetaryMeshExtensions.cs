@@ -11,28 +11,37 @@ namespace Aspire.Hosting;
 public static class PlanetaryMeshExtensions
 {
     /// <summary>Adds a whole mesh: database, cache, coordinators, game servers, gateway and monitoring.</summary>
-    /// <typeparam name="TServer">The project that calls <c>GameServerHost.RunAsync</c>.</typeparam>
-    /// <typeparam name="TCoordinator">The project that calls <c>CoordinatorHost.RunAsync</c>.</typeparam>
-    /// <typeparam name="TGateway">The project that calls <c>GatewayHost.RunAsync</c>.</typeparam>
+    /// <remarks>A path starts at the AppHost's folder. The AppHost must reference the three projects, so that they are built.</remarks>
     /// <param name="builder">The application.</param>
     /// <param name="name">The name of the mesh's resource.</param>
+    /// <param name="serverPath">The project file of the program that calls <c>GameServerHost.RunAsync</c>.</param>
+    /// <param name="coordinatorPath">The project file of the program that calls <c>CoordinatorHost.RunAsync</c>.</param>
+    /// <param name="gatewayPath">The project file of the program that calls <c>GatewayHost.RunAsync</c>.</param>
     /// <param name="database">A PostgreSQL or CockroachDB database of your own, in place of the mesh's.</param>
     /// <param name="cache">A Redis of your own, in place of the mesh's.</param>
+#pragma warning disable RS0026 // The other overload with optional parameters needs type arguments, so no call fits both.
+    public static IResourceBuilder<PlanetaryMeshResource> AddPlanetaryMesh(
+        this IDistributedApplicationBuilder builder, [ResourceName] string name, string serverPath, string coordinatorPath, string gatewayPath,
+        IResourceBuilder<IResourceWithConnectionString>? database = null, IResourceBuilder<IResourceWithConnectionString>? cache = null)
+#pragma warning restore RS0026
+    {
+        var mesh = builder.AddPlanetaryMesh(name);
+        database ??= mesh.AddDatabase();
+        cache ??= mesh.AddCache();
+        var coordinators = mesh.AddCoordinators(coordinatorPath, database);
+        mesh.AddGameServers(serverPath, coordinators, database, cache);
+        mesh.AddGateway(gatewayPath, coordinators, database, cache);
+        return mesh.WithMonitoring();
+    }
+
+    /// <summary>The same for classes in <c>Projects</c>, which Aspire generates for project references.</summary>
     public static IResourceBuilder<PlanetaryMeshResource> AddPlanetaryMesh<TServer, TCoordinator, TGateway>(
         this IDistributedApplicationBuilder builder, [ResourceName] string name,
         IResourceBuilder<IResourceWithConnectionString>? database = null, IResourceBuilder<IResourceWithConnectionString>? cache = null)
         where TServer : IProjectMetadata, new()
         where TCoordinator : IProjectMetadata, new()
-        where TGateway : IProjectMetadata, new()
-    {
-        var mesh = builder.AddPlanetaryMesh(name);
-        database ??= mesh.AddDatabase();
-        cache ??= mesh.AddCache();
-        var coordinators = mesh.AddCoordinators<TCoordinator>(database);
-        mesh.AddGameServers<TServer>(coordinators, database, cache);
-        mesh.AddGateway<TGateway>(coordinators, database, cache);
-        return mesh.WithMonitoring();
-    }
+        where TGateway : IProjectMetadata, new() =>
+        builder.AddPlanetaryMesh(name, new TServer().ProjectPath, new TCoordinator().ProjectPath, new TGateway().ProjectPath, database, cache);
 
     /// <summary>Adds a mesh without parts. Add them with <see cref="MeshPartExtensions"/>.</summary>
     public static IResourceBuilder<PlanetaryMeshResource> AddPlanetaryMesh(

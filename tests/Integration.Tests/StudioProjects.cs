@@ -14,7 +14,9 @@ internal static class StudioProjects
                 $"{(await mesh.PutAsJsonAsync("/v1/admin/players/grace/mail/order-1", new { items = new { wool = 3 } })).StatusCode}");
             app.Run();
             """);
-        Write("Studio/Studio.csproj", Read("AppHost/AppHost.csproj"));
+
+        // The template names its projects by their paths, and this AppHost by the classes that Aspire generates.
+        Write("Studio/Studio.csproj", Read("AppHost/AppHost.csproj").Replace("Private=\"false\"", "IsAspireProjectResource=\"true\""));
         Write("Studio/AppHost.cs", """
             using PlanetarySurvival.Hosting;
 

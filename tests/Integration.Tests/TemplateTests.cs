@@ -55,6 +55,10 @@ public sealed partial class TemplateTests : IDisposable
         await ChildProcess.RunAsync(Game, [.. Run("Studio"), "--publisher", "kubernetes", "--output-path", "chart"]);
         Assert.True(File.Exists(Path.Combine(Game, "chart", "charts", "platform", "files", "monitoring", "alerts.yml")));
 
+        // The compiler does not check the paths in the game's own AppHost.
+        await ChildProcess.RunAsync(Game, [.. Run("AppHost"), "--publisher", "manifest"]);
+        Assert.Contains("\"Server/Server.csproj\"", await File.ReadAllTextAsync(Path.Combine(Game, "aspire-manifest.json")));
+
         await PlayAsync(browser);
         Assert.False(Directory.Exists(Path.Combine(Game, ".data", "world")), "The mesh has started a database of its own.");
         var rules = await File.ReadAllBytesAsync(Path.Combine(Game, "Server/bin/Debug/net11.0/Game.Rules.dll"));

@@ -20,18 +20,18 @@ internal static class CoordinatorSetup
     /// Adds coordinators that know each other as members of one Raft group, in the order of their names.
     /// On Kubernetes they are one StatefulSet.
     /// </summary>
-    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddCoordinators<TProject>(
-        this IDistributedApplicationBuilder builder, string name, int count, LocalLaunch launch, Action<IResourceBuilder<ProjectResource>> configure)
-        where TProject : IProjectMetadata, new()
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddCoordinators(
+        this IDistributedApplicationBuilder builder, string name, BuiltProject project, int count, LocalLaunch launch,
+        Action<IResourceBuilder<ProjectResource>> configure)
     {
         if (launch.IsForKubernetes)
         {
-            var all = builder.AddCoordinator<TProject>(name, 0, launch).OnKubernetes(name, Shape);
+            var all = builder.AddCoordinator(name, project, 0, launch).OnKubernetes(name, Shape);
             configure(all);
             return [all];
         }
 
-        var coordinators = Enumerable.Range(0, count).Select(j => builder.AddCoordinator<TProject>($"{name}-{j}", j, launch)).ToList();
+        var coordinators = Enumerable.Range(0, count).Select(j => builder.AddCoordinator($"{name}-{j}", project, j, launch)).ToList();
 
         foreach (var coordinator in coordinators)
         {
@@ -78,13 +78,12 @@ internal static class CoordinatorSetup
         return gateway;
     }
 
-    private static IResourceBuilder<ProjectResource> AddCoordinator<TProject>(
-        this IDistributedApplicationBuilder builder, string name, int j, LocalLaunch launch)
-        where TProject : IProjectMetadata, new()
+    private static IResourceBuilder<ProjectResource> AddCoordinator(
+        this IDistributedApplicationBuilder builder, string name, BuiltProject project, int j, LocalLaunch launch)
     {
         // One number for both: Raft speaks TCP, gossip UDP.
         var meshPort = launch.Port(name, "raft", RaftPort + PortStep * j, RaftPort);
-        return builder.AddProgram<TProject>(launch.NamePart(builder, name))
+        return builder.AddProgram(launch.NamePart(builder, name), project)
             .WithHttp(launch.Port(name, "http", HttpPort + PortStep * j, DeployedHttpPort))
             .WithGrpc(launch.Port(name, "grpc", GrpcPort + PortStep * j, DeployedGrpcPort))
             .WithTcp(meshPort, "raft")

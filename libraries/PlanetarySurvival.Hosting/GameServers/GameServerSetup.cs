@@ -29,13 +29,13 @@ internal static class GameServerSetup
     /// Adds game servers. Run here, each is a resource of its own name with ports of its own, since clients address each individually; deployed,
     /// they are one resource with replicas, whose pods have names and addresses of their own.
     /// </summary>
-    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddGameServers<TProject>(
-        this IDistributedApplicationBuilder builder, string name, int count, LocalLaunch launch, Action<IResourceBuilder<ProjectResource>> configure)
-        where TProject : IProjectMetadata, new()
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddGameServers(
+        this IDistributedApplicationBuilder builder, string name, BuiltProject project, int count, LocalLaunch launch,
+        Action<IResourceBuilder<ProjectResource>> configure)
     {
         List<IResourceBuilder<ProjectResource>> servers = launch.Publishes
-            ? [builder.AddGameServer<TProject>(name, 0, launch).WithReplicas(count).OnKubernetes(name, Shape)]
-            : [.. Enumerable.Range(0, count).Select(i => builder.AddGameServer<TProject>($"{name}-{i}", i, launch))];
+            ? [builder.AddGameServer(name, project, 0, launch).WithReplicas(count).OnKubernetes(name, Shape)]
+            : [.. Enumerable.Range(0, count).Select(i => builder.AddGameServer($"{name}-{i}", project, i, launch))];
 
         // A deployed world runs the game only when an operator activates it.
         if (!launch.Publishes && builder.Configuration["Game:ActivateInNewWorld"] is null)
@@ -49,9 +49,9 @@ internal static class GameServerSetup
     public static IResourceBuilder<ProjectResource> WithLiteNetLibOffset(this IResourceBuilder<ProjectResource> program) =>
         program.WithEnvironment("Endpoints__LiteNetLibOffset", LiteNetLibOffset.ToString(CultureInfo.InvariantCulture));
 
-    private static IResourceBuilder<ProjectResource> AddGameServer<TProject>(
-        this IDistributedApplicationBuilder builder, string name, int i, LocalLaunch launch)
-        where TProject : IProjectMetadata, new() => builder.AddProgram<TProject>(launch.NamePart(builder, name))
+    private static IResourceBuilder<ProjectResource> AddGameServer(
+        this IDistributedApplicationBuilder builder, string name, BuiltProject project, int i, LocalLaunch launch) =>
+        builder.AddProgram(launch.NamePart(builder, name), project)
             .WithGamePorts(launch.Publishes ? GamePort : launch.Ports.TakePair(name, "game", "litenetlib", GamePort + PortStep * i, LiteNetLibOffset), launch)
             .WithTcp(launch.Port(name, "query", QueryPort + PortStep * i, QueryPort), "query", "Endpoints__Query")
             .WithUdp(launch.Port(name, "gossip", GossipPort + PortStep * i, DeployedGossipPort), "gossip", "Endpoints__Gossip")

@@ -32,10 +32,10 @@ internal static class GatewaySetup
     private const int ShutdownSeconds = 10;
 
     /// <summary>Adds the front door.</summary>
-    public static IResourceBuilder<ProjectResource> AddGateway<TProject>(this IDistributedApplicationBuilder builder, string name, LocalLaunch launch)
-        where TProject : IProjectMetadata, new()
+    public static IResourceBuilder<ProjectResource> AddGateway(
+        this IDistributedApplicationBuilder builder, string name, BuiltProject project, LocalLaunch launch)
     {
-        var gateway = builder.AddProgram<TProject>(name)
+        var gateway = builder.AddProgram(name, project)
             .WithHttp(launch.Port(name, "http", HttpPort, HttpPort))
             .WithHttps(launch.Port(name, "https", HttpsPort, HttpsPort), "https", "Endpoints__Https")
             .WithUdp(launch.Port(name, "edge", EdgePort, DeployedEdgePort), "edge", "Endpoints__Edge")

@@ -17,9 +17,10 @@ internal static class BuiltPrograms
 
     public static string DeployFolder(Assembly? appHost) => Recorded(appHost, "mesh:deploy");
 
-    public static string AssemblyOf(Assembly? appHost, string project) => Recorded(appHost, $"program:{Path.GetFileName(project)}");
+    public static string AssemblyOf(Assembly? appHost, string project) => Recorded(
+        appHost, $"program:{Path.GetFileName(project)}", $", and have <ProjectReference Include=\"{project}\" ReferenceOutputAssembly=\"false\" />");
 
-    private static string Recorded(Assembly? appHost, string key) =>
+    private static string Recorded(Assembly? appHost, string key, string remedy = "") =>
         appHost?.GetCustomAttributes<AssemblyMetadataAttribute>().FirstOrDefault(one => one.Key == key)?.Value ?? throw new DistributedApplicationException(
-            $"The AppHost's build did not record '{key}'. It must reference the package PlanetarySurvival.Hosting and the mesh's projects directly.");
+            $"The AppHost's build did not record '{key}'. Its project must reference the package PlanetarySurvival.Hosting directly{remedy}.");
 }

@@ -16,16 +16,9 @@ internal static class ProgramSetup
     private const string Loopback = "127.0.0.1";
     private const string TlsScheme = "tls";
 
-    public static IResourceBuilder<ProjectResource> AddProgram<TProject>(
-        this IDistributedApplicationBuilder builder, string name) where TProject : IProjectMetadata, new()
+    public static IResourceBuilder<ProjectResource> AddProgram(this IDistributedApplicationBuilder builder, string name, BuiltProject project)
     {
-#pragma warning disable CS0618 // The mesh's API returns ProjectResource, and the resource of AddDotnetProject is none.
-        var program = builder.AddProject<TProject>(name, options =>
-        {
-            options.ExcludeLaunchProfile = true;
-            options.ExcludeKestrelEndpoints = true;
-        });
-#pragma warning restore CS0618
+        var program = project.AddTo(builder, name);
 
         // First, so that the names, ports and secrets of the graph win. Settings in the environment are inherited anyway.
         if (builder.ExecutionContext.IsRunMode)
@@ -53,7 +46,7 @@ internal static class ProgramSetup
             "DOTNET_ENVIRONMENT") ?? "Development";
 
         return program
-            .WithAnnotation(BuiltExecutable(builder, new TProject().ProjectPath))
+            .WithAnnotation(BuiltExecutable(builder, project.ProjectPath))
             .WithEnvironment("DOTNET_ROOT", BuiltPrograms.DotnetRoot)
             .WithEnvironment("ASPNETCORE_ENVIRONMENT", environment)
             .WithEnvironment("DOTNET_ENVIRONMENT", environment)

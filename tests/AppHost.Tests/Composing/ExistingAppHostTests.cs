@@ -13,7 +13,7 @@ public sealed class ExistingAppHostTests
         IResource[] theirs =
         [
             builder.AddPostgres("postgres").Resource, builder.AddRedis("cache").Resource,
-            builder.AddReferencedProject<Projects.Play>("gateway").Resource,
+            builder.AddProjectResource("gateway").Resource,
         ];
 
         var mesh = builder.AddMesh().Resource;
@@ -65,10 +65,10 @@ public sealed class ExistingAppHostTests
     {
         var builder = StudioHost.Create();
         var (mesh, one, other) = (builder.AddPlanetaryMesh("mesh"), builder.AddConnectionString("a"), builder.AddConnectionString("b"));
-        var coordinators = mesh.AddCoordinators<Projects.MeshCoordinator>(one);
+        var coordinators = mesh.AddCoordinators(StudioHost.Coordinator, one);
 
         AssertRefused("call AddGameServers first", () => mesh.WithMonitoring());
-        AssertRefused("the rest of the mesh uses 'a'", () => mesh.AddGateway<Projects.Gateway>(coordinators, other, other));
+        AssertRefused("the rest of the mesh uses 'a'", () => mesh.AddGateway(StudioHost.Gateway, coordinators, other, other));
         AssertRefused("only one mesh", () => builder.AddPlanetaryMesh("second"));
         AssertRefused("Did you mean Planet:RadiusMetres?", () => mesh.WithSetting("Planet:RadiusMeters", "9000"));
 

@@ -21,11 +21,11 @@ public sealed class StudioChartTests : IDisposable
         const string Text = "\"a\" `b` {{ c }} {d.e} \\ é\n";
         var sql = _builder.AddPostgres("sql");
         var mesh = _builder.AddMesh(sql.AddDatabase("planet"), _builder.AddRedis("memory")).WithSetting("Planet:RadiusMetres", "9000");
-        _builder.AddDotnetProject("my-shop", new Projects.Play().ProjectPath).WithHttpsEndpoint(7001).WithHttpEndpoint(5001).WithReplicas(2)
+        _builder.AddDotnetProject("my-shop", StudioHost.Play).WithHttpsEndpoint(7001).WithHttpEndpoint(5001).WithReplicas(2)
             .WithReference(mesh).WithReference(sql.AddDatabase("orders")).WithArgs(Text).WithEnvironment("Motto", Text)
             .WithEnvironment("Token", _builder.AddParameter("token", "hunter2", secret: true));
         mesh.Resource.Gateway.WithEnvironment("Steam__ApiKey", _builder.AddParameter("steam", "hunter2", secret: true));
-        _builder.AddReferencedProject<Projects.Bots>("local").WithReference(mesh).ExcludeFromManifest();
+        _builder.AddProjectResource("local").WithReference(mesh).ExcludeFromManifest();
 
         var chart = await RenderAsync();
 
@@ -61,8 +61,8 @@ public sealed class StudioChartTests : IDisposable
     [Fact]
     public async Task An_address_that_exists_only_locally_is_refused()
     {
-        var other = _builder.AddReferencedProject<Projects.Bots>("other").WithHttpEndpoint();
-        _builder.AddReferencedProject<Projects.Play>("shop").WithReference(_builder.AddMesh()).WithReference(other);
+        var other = _builder.AddProjectResource("other").WithHttpEndpoint();
+        _builder.AddProjectResource("shop").WithReference(_builder.AddMesh()).WithReference(other);
 
         var refusal = await Assert.ThrowsAsync<DistributedApplicationException>(RenderAsync);
 

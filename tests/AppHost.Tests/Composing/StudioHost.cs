@@ -1,17 +1,23 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.Hosting.Launch;
 
 namespace PlanetarySurvival.AppHost.Tests.Composing;
 
 /// <summary>An ordinary AppHost, without the mesh's command line.</summary>
 internal static class StudioHost
 {
+    public const string Server = "../GameServer/GameServer.csproj";
+    public const string Coordinator = "../MeshCoordinator/MeshCoordinator.csproj";
+    public const string Gateway = "../Gateway/Gateway.csproj";
+    public const string Play = "../samples/Play/Play.csproj";
+
     public static IDistributedApplicationBuilder Create(params string[] args)
     {
         var builder = DistributedApplication.CreateBuilder(new DistributedApplicationOptions
         {
             Args = args,
-            AssemblyName = typeof(Projects.Gateway).Assembly.GetName().Name,
+            AssemblyName = typeof(Projects.PlanetarySurvival_AppHost).Assembly.GetName().Name,
             DisableDashboard = true,
         });
         builder.Services.AddLogging(logging => logging.ClearProviders());
@@ -24,10 +30,9 @@ internal static class StudioHost
     public static IResourceBuilder<PlanetaryMeshResource> AddMesh(
         this IDistributedApplicationBuilder builder, IResourceBuilder<IResourceWithConnectionString>? database = null,
         IResourceBuilder<IResourceWithConnectionString>? cache = null) =>
-        builder.AddPlanetaryMesh<Projects.GameServer, Projects.MeshCoordinator, Projects.Gateway>("mesh", database, cache);
+        builder.AddPlanetaryMesh("mesh", Server, Coordinator, Gateway, database, cache);
 
-#pragma warning disable CS0618 // Existing AppHosts add their services this way.
-    public static IResourceBuilder<ProjectResource> AddReferencedProject<TProject>(this IDistributedApplicationBuilder builder, string name)
-        where TProject : IProjectMetadata, new() => builder.AddProject<TProject>(name);
-#pragma warning restore CS0618
+    /// <summary>A service that is a <see cref="ProjectResource"/>, as in AppHosts that still call <c>AddProject</c>.</summary>
+    public static IResourceBuilder<ProjectResource> AddProjectResource(this IDistributedApplicationBuilder builder, string name) =>
+        new BuiltProject(builder, Play).AddTo(builder, name);
 }

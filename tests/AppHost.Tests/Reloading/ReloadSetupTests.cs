@@ -28,7 +28,7 @@ public sealed class ReloadSetupTests
     {
         var builder = StudioHost.Create("--operation=publish", "--publisher=manifest", "--MeshHost:Reload=true");
 
-        var mesh = builder.AddMesh().WithPlay<Projects.Play>().WithReload().Resource;
+        var mesh = builder.AddMesh().WithPlay(StudioHost.Play).WithReload().Resource;
 
         Assert.Null(mesh.BuildsFolder);
         Assert.DoesNotContain(builder.Resources, resource => resource.Name == "play");

@@ -7,13 +7,13 @@ var mesh = builder.AddPlanetaryMesh("mesh");
 var world = mesh.AddDatabase();
 var cache = mesh.AddCache();
 
-var coordinators = mesh.AddCoordinators<Projects.Coordinator>(world);
-mesh.AddGameServers<Projects.Server>(coordinators, world, cache);
-mesh.AddGateway<Projects.Gateway>(coordinators, world, cache);
+var coordinators = mesh.AddCoordinators("../Coordinator/Coordinator.csproj", world);
+mesh.AddGameServers("../Server/Server.csproj", coordinators, world, cache);
+mesh.AddGateway("../Gateway/Gateway.csproj", coordinators, world, cache);
 mesh.WithMonitoring();
 
 // Only in a local run: the game in a browser, and each saved rule in the running world.
-mesh.WithPlay<Projects.Play>().WithReload();
+mesh.WithPlay("../Play/Play.csproj").WithReload();
 
 // A service of your own gets MESH_URI and MESH_APIKEY, and is deployed with the mesh:
 // builder.AddDotnetProject("shop", "../Shop/Shop.csproj").WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
