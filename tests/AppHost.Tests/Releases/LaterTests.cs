@@ -118,7 +118,7 @@ public sealed class LaterTests(HelmCluster cluster)
         var builder = StudioHost.Create("--operation=publish", $"--output-path={folder}");
         var mesh = builder.AddMesh();
         mesh.Resource.Gateway.WithEnvironment("Steam__ApiKey", builder.AddParameter("steam", secret: true));
-        builder.AddReferencedProject<Projects.Play>("shop").WithReference(mesh);
+        builder.AddProjectResource("shop").WithReference(mesh);
         await MeshCommandLine.RunAsync(builder);
         return Path.Combine(folder, "mesh");
     }
