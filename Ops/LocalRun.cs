@@ -75,7 +75,7 @@ internal sealed record LocalRun(int Process, Uri Gateway, string Database, strin
         try
         {
             var run = JsonSerializer.Deserialize<LocalRun>(File.ReadAllText(file), OpsJson.Options);
-            return run is not null && IsRunning(run.Process) ? run with { Folder = Path.GetFullPath(folder) } : null;
+            return run is { Process: > 0 } && IsRunning(run.Process) ? run with { Folder = Path.GetFullPath(folder) } : null;
         }
         catch (JsonException problem)
         {
@@ -86,14 +86,8 @@ internal sealed record LocalRun(int Process, Uri Gateway, string Database, strin
     // A killed AppHost leaves its file behind.
     private static bool IsRunning(int id)
     {
-        try
-        {
-            using var process = System.Diagnostics.Process.GetProcessById(id);
-            return true;
-        }
-        catch (ArgumentException)
-        {
-            return false;
-        }
+        var isRunning = System.Diagnostics.Process.TryGetProcessById(id, out var process);
+        process?.Dispose();
+        return isRunning;
     }
 }

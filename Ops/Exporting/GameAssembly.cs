@@ -49,20 +49,12 @@ internal static class GameAssembly
 
     private static async Task<string> BuildAsync(string project, CancellationToken cancellation)
     {
-        var start = new ProcessStartInfo("dotnet", ["build", Path.GetFullPath(project), "-target:Build", "-getProperty:TargetPath"])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
         try
         {
-            using var build = Process.Start(start)!;
-            await using var stop = cancellation.Register(() => build.Kill(entireProcessTree: true));
-            var said = await Task.WhenAll(
-                build.StandardOutput.ReadToEndAsync(cancellation), build.StandardError.ReadToEndAsync(cancellation));
-            await build.WaitForExitAsync(cancellation);
-            var assembly = said[0].Trim().Split('\n')[^1];
-            return build.ExitCode != 0 ? throw Refused($"{project} does not build.\n{said[1].Trim()}")
+            var build = await Process.RunAndCaptureTextAsync(
+                "dotnet", ["build", Path.GetFullPath(project), "-target:Build", "-getProperty:TargetPath"], cancellation);
+            var assembly = build.StandardOutput.Trim().Split('\n')[^1];
+            return build.ExitStatus.ExitCode != 0 ? throw Refused($"{project} does not build.\n{build.StandardError.Trim()}")
                 : File.Exists(assembly) ? assembly
                 : throw Refused($"{project} has several target frameworks: name one of its built assemblies instead.");
         }

@@ -5,20 +5,27 @@ using System.Runtime.InteropServices;
 namespace PlanetarySurvival.Testing;
 
 /// <summary>A program that a test started. Its last lines are kept, to be shown when it fails.</summary>
-public sealed partial class ChildProcess : IAsyncDisposable
+public sealed class ChildProcess : IAsyncDisposable
 {
     /// <summary>All that a command prints, since tests assert on it. The limit is for servers.</summary>
     private const int LinesMax = 1000;
 
-    private const int Interrupt = 2;
-    private const int Terminate = 15;
-    private const int Continue = 18;
-    private const int Halt = 19;
+    // SIGCONT and SIGSTOP on Linux. The enum has no name for the second.
+    private const PosixSignal Continue = (PosixSignal)18;
+    private const PosixSignal Halt = (PosixSignal)19;
+
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
     private readonly Process _process;
     private readonly Queue<string> _lines = new();
 
-    private ChildProcess(Process process) => _process = process;
+    // Completes when the process has exited and all its output is kept.
+    private readonly Task _end;
+
+    private ChildProcess(Process process)
+    {
+        _process = process;
+        _end = Task.Run(FollowAsync);
+    }
 
     /// <summary>Whether it has ended.</summary>
     public bool HasExited => _process.HasExited;
@@ -50,46 +57,36 @@ public sealed partial class ChildProcess : IAsyncDisposable
         foreach (var (name, value) in environment ?? [])
             start.Environment[name] = value;
 
-        var child = new ChildProcess(new Process { StartInfo = start });
-        child._process.OutputDataReceived += (_, line) => child.Keep(line.Data);
-        child._process.ErrorDataReceived += (_, line) => child.Keep(line.Data);
-        child._process.Start();
-        child._process.BeginOutputReadLine();
-        child._process.BeginErrorReadLine();
-        return child;
+        return new ChildProcess(Process.Start(start)!);
     }
 
     /// <summary>Runs a program to its end; throws if it fails.</summary>
     public static async Task RunAsync(string folder, IEnumerable<string> command)
     {
         await using var child = Start(folder, command);
-        await child._process.WaitForExitAsync();
-        if (child._process.ExitCode != 0)
-            throw new InvalidOperationException($"{string.Join(' ', command)} exited with {child._process.ExitCode}:\n{child.Output}");
+        await child._end;
+        if (child.ExitCode != 0)
+            throw new InvalidOperationException($"{string.Join(' ', command)} exited with {child.ExitCode}:\n{child.Output}");
     }
 
     /// <summary>Asks it to end, and ends it if it does not.</summary>
     public async Task StopAsync()
     {
-        if (!_process.HasExited)
-            _ = Kill(_process.Id, Interrupt);
-
+        _process.Signal(PosixSignal.SIGINT);
         try
         {
-            await _process.WaitForExitAsync().WaitAsync(StopTimeout);
+            await _end.WaitAsync(StopTimeout);
         }
         catch (TimeoutException)
         {
-            _process.Kill(entireProcessTree: true);
-            await _process.WaitForExitAsync();
+            await KillAsync();
         }
     }
 
     /// <summary>Asks it to end as a kubelet does; throws <see cref="TimeoutException"/> if it takes longer.</summary>
     public Task TerminateAsync(TimeSpan grace)
     {
-        if (!_process.HasExited)
-            _ = Kill(_process.Id, Terminate);
+        _process.Signal(PosixSignal.SIGTERM);
         return WaitForExitAsync(grace);
     }
 
@@ -97,7 +94,7 @@ public sealed partial class ChildProcess : IAsyncDisposable
     public async Task KillAsync()
     {
         _process.Kill(entireProcessTree: true);
-        await _process.WaitForExitAsync();
+        await _end;
     }
 
     /// <summary>Halts it and its children where they are, so that they hang, or lets them go on.</summary>
@@ -106,17 +103,19 @@ public sealed partial class ChildProcess : IAsyncDisposable
     /// <summary>The same for a process that something else has started.</summary>
     public static void Hang(int id, bool hangs)
     {
+        using var process = Process.GetProcessById(id);
+
         // Children are looked at only while their parent stands still: else one could end and be gone in between.
         if (hangs)
-            _ = Kill(id, Halt);
+            process.Signal(Halt);
         foreach (var child in File.ReadAllText($"/proc/{id}/task/{id}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries))
             Hang(int.Parse(child, CultureInfo.InvariantCulture), hangs);
         if (!hangs)
-            _ = Kill(id, Continue);
+            process.Signal(Continue);
     }
 
     /// <summary>Waits until it ends by itself.</summary>
-    public Task WaitForExitAsync(TimeSpan timeout) => _process.WaitForExitAsync().WaitAsync(timeout);
+    public Task WaitForExitAsync(TimeSpan timeout) => _end.WaitAsync(timeout);
 
     /// <summary>Stops it, if it runs.</summary>
     public async ValueTask DisposeAsync()
@@ -125,19 +124,18 @@ public sealed partial class ChildProcess : IAsyncDisposable
         _process.Dispose();
     }
 
-    private void Keep(string? line)
+    private async Task FollowAsync()
     {
-        if (line is null)
-            return;
-
-        lock (_lines)
+        await foreach (var line in _process.ReadAllLinesAsync())
         {
-            _lines.Enqueue(line);
-            if (_lines.Count > LinesMax)
-                _lines.Dequeue();
+            lock (_lines)
+            {
+                _lines.Enqueue(line.Content);
+                if (_lines.Count > LinesMax)
+                    _lines.Dequeue();
+            }
         }
-    }
 
-    [LibraryImport("libc", EntryPoint = "kill", SetLastError = true)]
-    private static partial int Kill(int process, int signal);
+        await _process.WaitForExitAsync();
+    }
 }

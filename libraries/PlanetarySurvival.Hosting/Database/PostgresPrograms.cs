@@ -85,10 +85,9 @@ internal sealed class PostgresPrograms
 
     private static int? MajorVersion(string folder)
     {
-        using var question = Process.Start(new ProcessStartInfo(Path.Combine(folder, "postgres"), ["--version"]) { RedirectStandardOutput = true })!;
-        var answer = question.StandardOutput.ReadToEnd().Split(' ', StringSplitOptions.RemoveEmptyEntries); // postgres (PostgreSQL) 15.18 (Debian …)
-
-        question.WaitForExit();
+        // postgres (PostgreSQL) 15.18 (Debian …)
+        var answer = Process.RunAndCaptureText(Path.Combine(folder, "postgres"), ["--version"]).StandardOutput
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return answer.Length > 2 && int.TryParse(answer[2].Split('.')[0].TrimEnd('\n'), CultureInfo.InvariantCulture, out var major) ? major : null;
     }
 }

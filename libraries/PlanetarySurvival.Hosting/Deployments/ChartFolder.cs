@@ -61,13 +61,13 @@ internal sealed partial class ChartFolder(string deploy, string chart)
         // As an upgrade, because an install refuses the placeholders in these values.
         string[] arguments =
             ["template", "planet", chart, "--is-upgrade", "--kube-version", "1.35.0", "--values", Path.Combine(chart, "values", $"{environment}.yaml")];
-        using var process = Process.Start(new ProcessStartInfo(helm, arguments) { RedirectStandardOutput = true })!;
-        var objects = process.StandardOutput.ReadToEnd().ReplaceLineEndings("\n");
-        process.WaitForExit();
-        if (process.ExitCode != 0)
+        var rendering = Process.RunAndCaptureText(helm, arguments);
+        Console.Error.Write(rendering.StandardError);
+        if (rendering.ExitStatus.ExitCode != 0)
             throw new DistributedApplicationException($"Helm failed to render the chart with the {environment} values; see its output above.");
 
         // Versions of Helm differ in the empty lines between objects.
+        var objects = rendering.StandardOutput.ReplaceLineEndings("\n");
         Write(Path.Combine(chart, "rendered", environment, "objects.yaml"), string.Join("\n---\n", objects.Split("\n---\n").Select(one => one.Trim())) + "\n");
     }
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using PlanetarySurvival.Hosting.Engines;
@@ -46,22 +45,11 @@ internal sealed record Cluster(string Context, string Server, CancellationToken 
     /// <exception cref="DistributedApplicationException">Helm fails. The message has all its errors, however long.</exception>
     public async Task<string> HelmAsync(string[] arguments, string? input = null)
     {
-        var start = new ProcessStartInfo(PathOf("helm"), [.. arguments, $"--kube-context={Context}"])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using var helm = Process.Start(start)!;
-        await using var stop = Cancellation.Register(helm.Kill);
-        var output = helm.StandardOutput.ReadToEndAsync();
-        var errors = helm.StandardError.ReadToEndAsync();
-        await using (helm.StandardInput)
-            await helm.StandardInput.WriteAsync(input);
-        await helm.WaitForExitAsync(Cancellation);
-        return helm.ExitCode == 0
-            ? (await output).Trim()
-            : throw new DistributedApplicationException($"'helm {arguments[0]}' failed:{Environment.NewLine}{await errors}");
+        var (exitCode, lines) = await ShortCommand.CaptureAsync(
+            new(PathOf("helm"), [.. arguments, $"--kube-context={Context}"]), input, NullLogger.Instance, Cancellation);
+        return exitCode == 0
+            ? lines.Text(standardError: false)
+            : throw new DistributedApplicationException($"'helm {arguments[0]}' failed:{Environment.NewLine}{lines.Text(standardError: true)}");
     }
 
     public override string ToString() => $"'{Context}' ({Server})";

@@ -85,14 +85,13 @@ internal sealed partial class ContainerEngine(string name, string program)
     {
         try
         {
-            using var command = Process.Start(
-                new ProcessStartInfo(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
-            var output = command.StandardOutput.ReadToEndAsync();
-            var errors = command.StandardError.ReadToEndAsync();
-            if (command.WaitForExit(AnswerTime))
-                return (command.ExitCode == 0 ? output.Result.Trim() : null, errors.Result.Trim().ReplaceLineEndings(" "));
-
-            command.Kill(entireProcessTree: true);
+            var answer = Process.RunAndCaptureText(
+                new ProcessStartInfo(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true },
+                AnswerTime);
+            return (answer.ExitStatus.ExitCode == 0 ? answer.StandardOutput.Trim() : null, answer.StandardError.Trim().ReplaceLineEndings(" "));
+        }
+        catch (TimeoutException)
+        {
             return (null, $"no answer within {AnswerTime.TotalSeconds:0} s");
         }
         catch (Win32Exception problem)

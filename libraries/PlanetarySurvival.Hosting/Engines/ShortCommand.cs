@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text;
 using Microsoft.Extensions.Logging;
 
 namespace PlanetarySurvival.Hosting.Engines;
@@ -14,47 +13,33 @@ internal static partial class ShortCommand
     public static async Task<string> RunAsync(
         string command, string[] arguments, string folder, string? input, ILogger log, CancellationToken cancellationToken)
     {
-        using var process = new Process
-        {
-            StartInfo = new ProcessStartInfo(command, arguments)
-            {
-                WorkingDirectory = folder,
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            },
-        };
+        var (exitCode, lines) = await CaptureAsync(new(command, arguments) { WorkingDirectory = folder }, input, log, cancellationToken);
+        return exitCode == 0 ? lines.Text(standardError: false) : throw new DistributedApplicationException(string.Join(
+            Environment.NewLine,
+            lines.Select(line => line.Content).Where(line => !string.IsNullOrWhiteSpace(line)).TakeLast(LastLinesMax)
+                .Prepend($"'{Path.GetFileName(command)} {string.Join(' ', arguments)}' failed with exit code {exitCode}:")));
+    }
 
-        var lines = new Queue<string>();
-
-        void Keep(object sender, DataReceivedEventArgs line)
-        {
-            if (string.IsNullOrWhiteSpace(line.Data))
-                return;
-
-            Log.Said(log, line.Data);
-
-            lock (lines)
-            {
-                lines.Enqueue(line.Data);
-                if (lines.Count > LastLinesMax)
-                    lines.Dequeue();
-            }
-        }
-
-        var output = new StringBuilder();
-        process.OutputDataReceived += (_, line) => output.AppendLine(line.Data);
-        process.OutputDataReceived += Keep;
-        process.ErrorDataReceived += Keep;
-        process.Start();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-
+    /// <summary>Unlike <c>Process.RunAndCaptureTextAsync</c>, this gives it input, logs each line at once, and ends its children too if cancelled.</summary>
+    public static async Task<(int ExitCode, List<ProcessOutputLine> Lines)> CaptureAsync(
+        ProcessStartInfo start, string? input, ILogger log, CancellationToken cancellationToken)
+    {
+        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
+        using var process = Process.Start(start)!;
         try
         {
-            await process.StandardInput.WriteAsync(input.AsMemory(), cancellationToken);
-            process.StandardInput.Close();
+            var writing = WriteAsync(process.StandardInput);
+            var lines = new List<ProcessOutputLine>();
+            await foreach (var line in process.ReadAllLinesAsync(cancellationToken))
+            {
+                lines.Add(line);
+                if (!string.IsNullOrWhiteSpace(line.Content))
+                    Log.Said(log, line.Content);
+            }
+
+            await writing;
             await process.WaitForExitAsync(cancellationToken);
+            return (process.ExitCode, lines);
         }
         catch (OperationCanceledException)
         {
@@ -62,13 +47,16 @@ internal static partial class ShortCommand
             throw;
         }
 
-        if (process.ExitCode != 0)
-            throw new DistributedApplicationException(
-                $"'{Path.GetFileName(command)} {string.Join(' ', arguments)}' failed with exit code {process.ExitCode}:" +
-                $"{Environment.NewLine}{string.Join(Environment.NewLine, lines)}");
-
-        return output.ToString().Trim();
+        async Task WriteAsync(StreamWriter writer)
+        {
+            await using (writer)
+                await writer.WriteAsync(input.AsMemory(), cancellationToken);
+        }
     }
+
+    /// <summary>What it wrote to one of its two streams.</summary>
+    public static string Text(this List<ProcessOutputLine> lines, bool standardError) =>
+        string.Join(Environment.NewLine, lines.Where(line => line.StandardError == standardError).Select(line => line.Content)).Trim();
 
     private static partial class Log
     {

@@ -53,21 +53,10 @@ internal sealed class UserSwitch
 
     private static string Group(string user)
     {
-        using var question = Process.Start(new ProcessStartInfo("id", ["-g", user]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-        var group = question.StandardOutput.ReadToEnd().Trim();
-
-        question.WaitForExit();
+        var group = Process.RunAndCaptureText("id", ["-g", user]).StandardOutput.Trim();
         return int.TryParse(group, CultureInfo.InvariantCulture, out _) ? group : user;
     }
 
-    private static bool Succeeds(string[] command)
-    {
-        if (SearchPath.FindCommand(command[0]) is null)
-            return false;
-
-        using var attempt = Process.Start(new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-
-        attempt.WaitForExit();
-        return attempt.ExitCode == 0;
-    }
+    private static bool Succeeds(string[] command) =>
+        SearchPath.FindCommand(command[0]) is not null && Process.Run(command[0], command[1..], silent: true).ExitCode == 0;
 }

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using Microsoft.Extensions.Logging.Abstractions;
+using PlanetarySurvival.Hosting.Engines;
 using PlanetarySurvival.Hosting.Launch;
 
 namespace PlanetarySurvival.Hosting.Reloading;
@@ -16,26 +18,22 @@ internal sealed class ProjectBuild(string project, string configuration)
     public async Task<string[]> RunAsync(IEnumerable<string> changed, CancellationToken cancellation)
     {
         _needsRestore |= changed.Any(SourceFiles.IsProjectFile);
-        using var process = Process.Start(Describe())!;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(TimeMax);
         try
         {
-            var output = await Task.WhenAll(
-                process.StandardOutput.ReadToEndAsync(limit.Token), process.StandardError.ReadToEndAsync(limit.Token));
-            await process.WaitForExitAsync(limit.Token);
-            if (process.ExitCode == 0)
+            var (exitCode, lines) = await ShortCommand.CaptureAsync(Describe(), input: null, NullLogger.Instance, limit.Token);
+            if (exitCode == 0)
             {
                 _needsRestore = false;
                 return [];
             }
 
-            string[] errors = [.. output.SelectMany(text => text.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)).Distinct()];
-            return errors is [] ? [$"MSBuild exited with code {process.ExitCode}."] : errors;
+            string[] errors = [.. lines.Select(line => line.Content).Where(line => line.Length > 0).Distinct()];
+            return errors is [] ? [$"MSBuild exited with code {exitCode}."] : errors;
         }
         catch (OperationCanceledException)
         {
-            process.Kill(entireProcessTree: true);
             cancellation.ThrowIfCancellationRequested();
             return [$"The build did not end within {TimeMax.TotalMinutes} minutes."];
         }
@@ -49,8 +47,6 @@ internal sealed class ProjectBuild(string project, string configuration)
     ])
     {
         WorkingDirectory = Path.GetDirectoryName(project),
-        RedirectStandardOutput = true,
-        RedirectStandardError = true,
 
         // The build is too short for profiling to pay, and much of it is JIT compilation, which W^X slows down.
         Environment = { ["DOTNET_TieredPGO"] = "0", ["DOTNET_EnableWriteXorExecute"] = "0" },

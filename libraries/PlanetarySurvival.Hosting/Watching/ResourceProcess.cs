@@ -25,20 +25,10 @@ internal sealed class ResourceProcess : IDisposable
             : null;
 
     /// <summary>Null if the process has ended.</summary>
-    public static ResourceProcess? Find(int id)
-    {
-        try
-        {
-            return new ResourceProcess(Process.GetProcessById(id));
-        }
-        catch (ArgumentException)
-        {
-            return null;
-        }
-    }
+    public static ResourceProcess? Find(int id) => Process.TryGetProcessById(id, out var process) ? new ResourceProcess(process) : null;
 
     /// <summary>Asks it to end. Not on Windows, which has no signals.</summary>
-    public void Send(StopSignal signal) => _ = SendSignal(_process.Id, signal.Number);
+    public void Send(StopSignal signal) => _process.Signal(signal.Signal);
 
     public void Kill() => _process.Kill();
 
@@ -50,14 +40,11 @@ internal sealed class ResourceProcess : IDisposable
     }
 
     public void Dispose() => _process.Dispose();
-
-    [DllImport("libc", EntryPoint = "kill")]
-    private static extern int SendSignal(int process, int signal);
 }
 
 /// <summary>The POSIX signal that asks a resource to end; <see cref="Terminate"/> unless the resource has this annotation.</summary>
-internal sealed record StopSignal(int Number) : IResourceAnnotation
+internal sealed record StopSignal(PosixSignal Signal) : IResourceAnnotation
 {
-    public static readonly StopSignal Interrupt = new(2);
-    public static readonly StopSignal Terminate = new(15);
+    public static readonly StopSignal Interrupt = new(PosixSignal.SIGINT);
+    public static readonly StopSignal Terminate = new(PosixSignal.SIGTERM);
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using PlanetarySurvival.AppHost.Tests.Launch;
 using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Testing;
 
@@ -35,12 +34,10 @@ internal static class Published
     private static async Task<string> OutputAsync(ProcessStartInfo start)
     {
         start.RedirectStandardOutput = start.RedirectStandardError = true;
-        using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync();
-        var errors = process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync().WaitAsync(AppHostProcess.Patience);
+        using var limit = new CancellationTokenSource(Wait.Limit);
+        var result = await Process.RunAndCaptureTextAsync(start, limit.Token);
 
-        Assert.True(process.ExitCode == 0, await output + await errors);
-        return await output;
+        Assert.True(result.ExitStatus.ExitCode == 0, result.StandardOutput + result.StandardError);
+        return result.StandardOutput;
     }
 }
