@@ -32,6 +32,8 @@ public sealed partial class TemplateTests : IDisposable
         }
         """;
 
+    private static readonly float LimitMs = (float)Wait.Limit.TotalMilliseconds;
+
     private readonly string _folder = Directory.CreateTempSubdirectory("game template ").FullName;
     private readonly PackageFeed _feed;
     private readonly Chromium _chromium;
@@ -90,7 +92,7 @@ public sealed partial class TemplateTests : IDisposable
         {
             await using var visit =
                 await PlayPage.OpenAsync(new Uri(await UntilPrintedAsync(@"Play +(http\S+)")), browser, "grace", 960, 600);
-            await Expect(visit.Page.Locator("#components")).ToContainTextAsync("heat = 45", new() { Timeout = 120_000 });
+            await Expect(visit.Page.Locator("#components")).ToContainTextAsync("heat = 45", new() { Timeout = LimitMs });
             var file = Path.Combine(Game, "Rules", "Desert.cs");
             await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace("canyon * 22", "canyon * 23"));
             await UntilPrintedAsync(@"was refused, so the previous one plays on\.\s+The game's planet differs.*--fresh");
@@ -153,7 +155,7 @@ public sealed partial class TemplateTests : IDisposable
 
     private static async Task ShearAsync(IPage page)
     {
-        await Expect(page.Locator("#components")).ToContainTextAsync("Shepherd WoolShorn = 0", new() { Timeout = 120_000 });
+        await Expect(page.Locator("#components")).ToContainTextAsync("Shepherd WoolShorn = 0", new() { Timeout = LimitMs });
         await page.Keyboard.PressAsync("t");
         await Wait.UntilAsync(
             async () =>
@@ -189,7 +191,7 @@ public sealed partial class TemplateTests : IDisposable
     private async Task UseRulesAsync(IPage page, int shopPort)
     {
         await UntilPrintedAsync("The world runs the new build");
-        await Expect(Perform(page, "Shout")).ToBeVisibleAsync(new() { Timeout = 180_000 });
+        await Expect(Perform(page, "Shout")).ToBeVisibleAsync(new() { Timeout = LimitMs });
         await Expect(page.Locator("#components")).ToContainTextAsync(new Regex("Cold Degrees = [1-9]"));
         using var http = new HttpClient();
         Assert.Equal("Created", await http.GetStringAsync($"http://localhost:{shopPort}/buy"));

@@ -8,11 +8,14 @@ namespace PlanetarySurvival.Hosting.Watching;
 
 /// <summary>Stops a process and gives it time to finish. Aspire's orchestrator kills after 6 s, while a game server may drain for 8 s and then saves.</summary>
 internal sealed partial class GracefulStop(
-    ResourceNotificationService notifications, Watcher watcher, IConfiguration configuration, ILogger<GracefulStop> logger)
+    ResourceNotificationService notifications, Watcher watcher, IConfiguration configuration, TimeProvider clock, ILogger<GracefulStop> logger)
 {
     private const string GraceKey = "Processes:StopGraceSeconds";
 
     private readonly TimeSpan _grace = ReadGrace(configuration[GraceKey] ?? "20");
+
+    /// <summary>Measures the time limits of a stop.</summary>
+    public TimeProvider Clock => clock;
 
     /// <summary>Makes the Stop and Restart commands of a resource stop it gracefully first. Aspire adds them just before the resource's first start.</summary>
     public static void WrapCommands(IResource resource)
@@ -47,13 +50,14 @@ internal sealed partial class GracefulStop(
 
         await notifications.PublishUpdateAsync(
             resource, now => now.State?.Text == KnownResourceStates.Running ? now with { State = KnownResourceStates.Stopping } : now);
+        var overdue = Task.Delay(_grace, clock);
         if (resource.TryGetLastAnnotation<StopRequest>(out var request))
             request.Send();
         else
             process.Send(resource.TryGetLastAnnotation<StopSignal>(out var signal) ? signal : StopSignal.Terminate);
 
         var exit = process.WaitForExitAsync(CancellationToken.None);
-        if (await Task.WhenAny(exit, Task.Delay(_grace)) != exit)
+        if (await Task.WhenAny(exit, overdue) != exit)
         {
             Log.Killed(logger, resource.Name, _grace.TotalSeconds);
             process.Kill();

@@ -37,13 +37,13 @@ internal sealed class OrderedStop(
     private async Task StopAllAsync()
     {
         // A restart that waits for the database may never end.
-        await watcher.UntilRestartedAsync().WaitAsync(ReportTime).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await watcher.UntilRestartedAsync().WaitAsync(ReportTime, graceful.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         var all = model.Resources.Where(resource => resource is not ContainerResource && mesh.Launch.Supervises(resource)).ToList();
         foreach (var stage in all.GroupBy(StageOf).OrderBy(stage => stage.Key))
             await Task.WhenAll(stage.Select(StopAsync));
 
-        using var limit = new CancellationTokenSource(ReportTime);
+        using var limit = new CancellationTokenSource(ReportTime, graceful.Clock);
         Task reported = Task.WhenAll(all.Where(resource => IsIn(resource, KnownResourceStates.Stopping)).Select(resource =>
             notifications.WaitForResourceAsync(resource.Name, KnownResourceStates.TerminalStates, limit.Token)));
         await reported.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

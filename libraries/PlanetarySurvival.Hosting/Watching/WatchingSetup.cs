@@ -52,7 +52,7 @@ internal static class WatchingSetup
                 waits => waits.DefaultWaitBehavior = WaitBehavior.WaitOnResourceUnavailable);
         }
 
-        builder.Services.AddSingleton<GracefulStop>();
+        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<GracefulStop>(services, TimeProvider.System));
         builder.Services.AddEarlyService<Watcher>();
         builder.Services.AddEarlyService<EngineWatch>();
         builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<OrderedStop>(services, mesh));

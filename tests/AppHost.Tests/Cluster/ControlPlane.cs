@@ -49,7 +49,7 @@ internal sealed class ControlPlane : IAsyncDisposable
             "kube-apiserver", $"--etcd-servers={etcd}", "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", $"--secure-port={_port}", "--cert-dir=.",
             "--endpoint-reconciler-type=none", "--authorization-mode=RBAC", "--token-auth-file=tokens.csv", "--service-account-issuer=tests",
             "--service-account-key-file=accounts.key", "--service-account-signing-key-file=accounts.key");
-        await Wait.UntilAsync(IsReadyAsync, "the API server is ready", TimeSpan.FromMinutes(2));
+        await Wait.UntilAsync(IsReadyAsync, "the API server is ready");
         Start(
             "kube-controller-manager", "--kubeconfig=admin", "--leader-elect=false", "--secure-port=0",
             $"--controllers={string.Join(',', [.. controllers, "statefulset", "disruption", "horizontalpodautoscaling"])}");
@@ -137,7 +137,7 @@ internal sealed class ControlPlane : IAsyncDisposable
         Assert.All(_processes, process => Assert.False(process.HasExited, process.Output));
         await Task.Delay(TimeSpan.FromSeconds(0.5));
         await using var question = ChildProcess.Start(_folder, ["kubectl", "get", "--raw=/readyz", "--kubeconfig=admin"]);
-        await question.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await question.WaitForExitAsync(Wait.Limit);
         return question.ExitCode == 0;
     }
 

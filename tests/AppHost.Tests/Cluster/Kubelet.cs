@@ -18,7 +18,7 @@ internal static class Kubelet
             await using var ops = ChildProcess.Start(
                 "/", ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), .. pod.Containers.Single().Args],
                 [new("KUBECONFIG", await plane.AccessOfAsync(pod.ServiceAccountName, space))]);
-            await ops.WaitForExitAsync(TimeSpan.FromMinutes(1));
+            await ops.WaitForExitAsync(Wait.Limit);
             Assert.True(ops.ExitCode == exitCode, ops.Output);
             output += ops.Output;
             var ran = new V1Patch("""{ "metadata": { "annotations": { "tests/ran": "true" } } }""", V1Patch.PatchType.MergePatch);

@@ -55,7 +55,7 @@ public sealed class RestoreTests : IAsyncDisposable
         await using (var script = Start("--yes"))
         {
             await PlayKubeletAsync("Running", () => _restores.Count > 0 || script.HasExited);
-            await script.TerminateAsync(TimeSpan.FromMinutes(1));
+            await script.TerminateAsync(Wait.Limit);
             Assert.Contains("The mesh is stopped", script.Output);
         }
 
@@ -102,7 +102,7 @@ public sealed class RestoreTests : IAsyncDisposable
     {
         await using var script = Start(arguments);
         await PlayKubeletAsync(phase, () => script.HasExited);
-        await script.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await script.WaitForExitAsync(Wait.Limit);
         Assert.True(script.ExitCode == exitCode, script.Output);
         return script.Output;
     }
@@ -133,7 +133,7 @@ public sealed class RestoreTests : IAsyncDisposable
 
             return until();
         },
-        "deploy/restore has ended", TimeSpan.FromMinutes(3));
+        "deploy/restore has ended");
 
     private async Task TellAsync(V1Pod pod, string phase)
     {

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.AppHost.Tests.Launch;
 /// <summary>The AppHost as a user starts it, on a machine whose search path has only what a test puts there.</summary>
 internal sealed class AppHostProcess : IAsyncDisposable
 {
-    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan Patience = Wait.Limit;
 
     private readonly List<ChildProcess> _started = [];
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Hosting.Launch;
@@ -6,7 +5,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;
 
-public sealed partial class AppHostTests
+public sealed class AppHostTests
 {
     [Fact]
     [Trait("Tier", "2")]
@@ -78,52 +77,7 @@ public sealed partial class AppHostTests
         Assert.DoesNotContain(builder.Resources, resource => resource.Name is "prometheus" or "alertmanager" or "grafana");
     }
 
-    [Fact]
-    [Trait("Tier", "2")]
-    public async Task Grafana_is_told_all_that_its_provisioning_asks_for()
-    {
-        SystemPart.RequireLinux();
-        SystemPart.Require(SystemPart.Find("prometheus") is not null && SystemPart.Find("prometheus-alertmanager") is not null, "Prometheus with AlertManager");
-        var data = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
-        var home = Path.Combine(data, "installed");
-        Write(Path.Combine(home, "conf", "defaults.ini"), "");
-        Write(Path.Combine(home, "bin", "grafana"), "#!/bin/sh\n{ env; echo \"ARGUMENTS=$*\"; } >part && mv part told && exec sleep 60\n");
-        var path = Environment.GetEnvironmentVariable("PATH");
-        Environment.SetEnvironmentVariable("PATH", $"{home}/bin{Path.PathSeparator}{path}");
-        try
-        {
-            await using var builder = await CreateAsync(data, "--monitoring=true");
-            KeepOnly(builder, "grafana");
-            await using var application = await builder.BuildAsync();
-            await application.StartAsync();
-
-            var told = Path.Combine(data, "world", "grafana", "told");
-            await Wait.UntilAsync(() => File.Exists(told), "Grafana starts");
-            var variables = File.ReadAllLines(told);
-            Assert.Contains($"ARGUMENTS=server --homepath {home}", variables);
-            var provisioning = SourceRoot.Find("deploy", "monitoring", "grafana", "provisioning");
-            var files = Directory.GetFiles(provisioning, "*.yml", SearchOption.AllDirectories);
-            var asked = files.SelectMany(file => Variable().Matches(File.ReadAllText(file))).Select(match => match.Groups[1].Value).ToList();
-            Assert.Equal(3, asked.Count);
-            Assert.All(asked, name => Assert.Contains(variables, line => line.Split('=', 2) is [var given, { Length: > 0 }] && given == name));
-        }
-        finally
-        {
-            Environment.SetEnvironmentVariable("PATH", path);
-        }
-
-        Directory.Delete(data, recursive: true);
-    }
-
-    private static void Write(string path, string text)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        File.WriteAllText(path, text);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-    }
-
-    private static async Task<IDistributedApplicationTestingBuilder> CreateAsync(string data, string monitoring = "--no-monitoring=true")
+    internal static async Task<IDistributedApplicationTestingBuilder> CreateAsync(string data, string monitoring = "--no-monitoring=true")
     {
         SystemPart.RequireLinux();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<global::Projects.PlanetarySurvival_AppHost>(
@@ -132,12 +86,9 @@ public sealed partial class AppHostTests
         return builder;
     }
 
-    private static void KeepOnly(IDistributedApplicationTestingBuilder builder, params string[] names)
+    internal static void KeepOnly(IDistributedApplicationTestingBuilder builder, params string[] names)
     {
         foreach (var other in builder.Resources.Where(r => r is not ParameterResource && !names.Contains(r.Name)).ToList())
             builder.Resources.Remove(other);
     }
-
-    [GeneratedRegex(@"\$([A-Z_]+)")]
-    private static partial Regex Variable();
 }

@@ -107,7 +107,7 @@ public sealed class CommandLineTests : IAsyncDisposable
         var (exitCode, output) = await _appHost.RunAsync();
         Assert.Equal(1, exitCode);
         Assert.Contains($"is already running with the data folder '{_appHost.Folder}/data' (process {_appHost.Id})", output);
-        Assert.True(_appHost.Processes().Count > 8, "The AppHost's processes are found.");
+        await Wait.UntilAsync(() => _appHost.Processes().Count > 8, "the AppHost's processes are found");
 
         using (var process = Process.GetProcessById(_appHost.Id))
             process.Kill();

@@ -109,7 +109,7 @@ public sealed class AspirateTests : IDisposable
         var words = redis.Args.Select(word => Expand(word, Variables(redis)));
         await using var redisProcess = ChildProcess.Start(
             _folder, ["redis-server", .. words, "--bind", "127.0.0.1", "--port", $"{redisPort}"]);
-        await Wait.UntilAsync(() => SucceedsAsync(database.StartupProbe.Exec.Command), "the database has started", TimeSpan.FromMinutes(1));
+        await Wait.UntilAsync(() => SucceedsAsync(database.StartupProbe.Exec.Command), "the database has started");
 
         // As in a world of release 1.3.
         Assert.True(await SucceedsAsync(["cockroach", "sql", "--execute=CREATE TABLE world.earlier (id INT PRIMARY KEY)"]));
@@ -129,7 +129,7 @@ public sealed class AspirateTests : IDisposable
         async Task<bool> SucceedsAsync(IEnumerable<string> command)
         {
             await using var client = ChildProcess.Start(_folder, command, variables);
-            await client.WaitForExitAsync(TimeSpan.FromMinutes(1));
+            await client.WaitForExitAsync(Wait.Limit);
             Assert.False(sqlProcess.HasExited, sqlProcess.Output);
             return client.ExitCode == 0;
         }

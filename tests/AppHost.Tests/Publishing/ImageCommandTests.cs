@@ -11,7 +11,7 @@ public sealed class ImageCommandTests
     {
         await using var build = ChildProcess.Start(
             SourceRoot.Find(), ["bash", "-c", """dotnet() { echo "$@"; }; export -f dotnet; ./build images 1.0"""], [new("IMAGE_ARCH", architecture)]);
-        await build.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await build.WaitForExitAsync(Wait.Limit);
 
         Assert.Equal(4, build.Output.Split('\n').Count(line => line.Contains(options)));
     }
@@ -21,7 +21,7 @@ public sealed class ImageCommandTests
     {
         var version = typeof(Projects.PlanetarySurvival_AppHost).Assembly.GetName().Version!.ToString(3);
         await using var build = ChildProcess.Start(SourceRoot.Find(), ["bash", "-c", """dotnet() { echo "$@"; }; export -f dotnet; ./build images"""]);
-        await build.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await build.WaitForExitAsync(Wait.Limit);
 
         Assert.Equal(4, build.Output.Split('\n').Count(line => line.Contains($"ContainerImageTag={version} -p:ContainerVersion={version} ")));
     }

@@ -18,8 +18,8 @@ public sealed class ManifestTests
     [Fact]
     public async Task The_manifest_at_the_top_is_what_the_graph_says()
     {
-        // Written beside the published one's place, since paths in it are relative.
-        var fresh = SourceRoot.Find($".aspire-manifest-{Guid.NewGuid():n}.json");
+        // Other tests read the source tree meanwhile, but not this folder. The manifest's paths are relative, so they begin one level up.
+        var fresh = Path.Combine(Directory.CreateDirectory(SourceRoot.Find("artifacts")).FullName, $"manifest-{Guid.NewGuid():n}.json");
 
         try
         {
@@ -27,7 +27,7 @@ public sealed class ManifestTests
             await Published.RunAsync("--publisher", "manifest", "--output-path", fresh);
 
             // Aspire writes the system's line endings.
-            Assert.Equal(File.ReadAllText(SourceRoot.Find("aspire-manifest.json")), File.ReadAllText(fresh).ReplaceLineEndings("\n"));
+            Assert.Equal(File.ReadAllText(SourceRoot.Find("aspire-manifest.json")), File.ReadAllText(fresh).ReplaceLineEndings("\n").Replace("\"../", "\""));
         }
         finally
         {

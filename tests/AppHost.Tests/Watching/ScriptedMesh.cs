@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.AppHost.Tests.Launch;
+using Microsoft.Extensions.Time.Testing;
 using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Testing;
 
@@ -20,7 +20,8 @@ public sealed class ScriptedMesh : IAsyncLifetime
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
 
-    public string[] Arguments { get; init; } = [];
+    /// <summary>The clock of a stop. No script is killed for being slow until a test advances it.</summary>
+    public FakeTimeProvider Clock { get; } = new();
 
     public DistributedApplication Application { get => SystemPart.OnLinux(field); private set; } = null!;
 
@@ -30,8 +31,9 @@ public sealed class ScriptedMesh : IAsyncLifetime
     {
         SystemPart.RequireLinux();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-            ["--data", Folder, "--bots", "24", "--servers", "5", "--monitoring=false", "--Steam:AppId=480", .. Arguments]);
+            ["--data", Folder, "--bots", "24", "--servers", "5", "--monitoring=false", "--Steam:AppId=480"]);
         builder.Services.AddLogging(logging => logging.ClearProviders());
+        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<GracefulStop>(services, Clock));
         var programs = builder.Resources.Where(resource => resource.HasAnnotationOfType<ExecutableAnnotation>()).OfType<IResourceWithArgs>()
             .Where(resource => !resource.Name.EndsWith("-rebuilder", StringComparison.Ordinal)).ToList();
         foreach (var program in programs)
@@ -60,13 +62,13 @@ public sealed class ScriptedMesh : IAsyncLifetime
     public async Task<CustomResourceSnapshot> UntilStartedAsync(string name, int n)
     {
         SystemPart.RequireLinux();
-        await Wait.UntilAsync(() => Lines($"{name}.starts").Length >= n, $"start {n} of {name}", AppHostProcess.Patience);
+        await Wait.UntilAsync(() => Lines($"{name}.starts").Length >= n, $"start {n} of {name}");
         return await UntilAsync(
             name, now => now.State?.Text == KnownResourceStates.Running && $"{ResourceProcess.IdOf(now)}" == Lines($"{name}.starts")[n - 1]);
     }
 
     public async Task<CustomResourceSnapshot> UntilAsync(string name, Func<CustomResourceSnapshot, bool> condition) =>
-        (await Application.ResourceNotifications.WaitForResourceAsync(name, update => condition(update.Snapshot)).WaitAsync(AppHostProcess.Patience)).Snapshot;
+        (await Application.ResourceNotifications.WaitForResourceAsync(name, update => condition(update.Snapshot)).WaitAsync(Wait.Limit)).Snapshot;
 
     public async Task CommandAsync(string name, string command)
     {
@@ -80,7 +82,15 @@ public sealed class ScriptedMesh : IAsyncLifetime
     {
         if (SystemPart.IsLinux && Application is not null)
         {
-            await Application.StopAsync();
+            var stop = Application.StopAsync();
+            await Wait.UntilAsync(
+                () =>
+                {
+                    Clock.Advance(TimeSpan.FromSeconds(1));
+                    return stop.IsCompleted;
+                },
+                "the mesh has stopped");
+            await stop;
             await Application.DisposeAsync();
             await DataFolder.UntilReleasedAsync(Folder);
         }

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Configuration;
-using PlanetarySurvival.AppHost.Tests.Launch;
 using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Testing;
 
@@ -18,7 +17,7 @@ public sealed class WatcherTests(ScriptedMesh mesh) : IClassFixture<ScriptedMesh
         var loop = await mesh.UntilAsync("game-server-0", now => now.State?.Text == Watcher.CrashLoopState);
 
         Assert.Equal(3, loop.ExitCode);
-        await Wait.UntilAsync(() => mesh.Lines("game-server-0.starts").Length > 3, "it is tried again", AppHostProcess.Patience);
+        await Wait.UntilAsync(() => mesh.Lines("game-server-0.starts").Length > 3, "it is tried again");
     }
 
     [Fact]
@@ -63,7 +62,7 @@ public sealed class WatcherTests(ScriptedMesh mesh) : IClassFixture<ScriptedMesh
             var running = await mesh.UntilStartedAsync(Server, start);
             var ending = mesh.CommandAsync(Server, command);
 
-            var death = await deaths.FirstAsync().AsTask().WaitAsync(AppHostProcess.Patience);
+            var death = await deaths.FirstAsync().AsTask().WaitAsync(Wait.Limit);
 
             Assert.False(ScriptedMesh.Lives(running));
             Assert.Equal(running.EnvironmentVariables.Single(variable => variable.Name == Incarnations.Variable).Value, death.Incarnation.ToString());
