@@ -56,8 +56,9 @@ internal sealed partial class GossipPort(
     /// <inheritdoc/>
     public override void Dispose()
     {
-        _socket?.Dispose();
+        // This cancels a thread that was not stopped, and waking it takes the socket.
         base.Dispose();
+        _socket?.Dispose();
     }
 
     /// <inheritdoc/>
