@@ -16,7 +16,7 @@ public sealed class CockroachServer : IAsyncDisposable
         [new("COCKROACH_SKIP_ENABLING_DIAGNOSTIC_REPORTING", "true"), new("COCKROACH_SKIP_UPDATE_CHECK", "true")]);
 
     /// <summary>For Npgsql, as the owner of an empty database.</summary>
-    public string ConnectionString => $"Host=127.0.0.1;Port={_port};Username=root;Database=defaultdb;SSL Mode=Disable";
+    public string ConnectionString => $"Host=127.0.0.1;Port={_port};Username=root;Database=defaultdb;SSL Mode=Disable;{PostgresServer.Patience}";
 
     /// <summary>Starts it. Skips the test if the machine has none.</summary>
     public static async Task<CockroachServer> StartAsync()

@@ -40,8 +40,11 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>Whether the machine has the binaries, and tests can run them.</summary>
     public static bool IsInstalled => SystemPart.IsLinux && FindBinaries() is not null;
 
-    /// <summary>For Npgsql, as the owner of the server's first database.</summary>
-    public string ConnectionString => $"Host=127.0.0.1;Port={Port};Username=postgres;Database=postgres;Timeout=5";
+    /// <summary>For Npgsql, as the owner of the server's first database. Its time limits only end a test that hangs.</summary>
+    public string ConnectionString => $"Host=127.0.0.1;Port={Port};Username=postgres;Database=postgres;{Patience}";
+
+    /// <summary>The settings with which no connection, statement or transaction times out on a slow machine.</summary>
+    public static string Patience { get; } = $"Timeout={Wait.Limit.TotalSeconds};Command Timeout={Wait.Limit.TotalSeconds}";
 
     /// <summary>Skips the test if the machine has no PostgreSQL. Call it first in the test.</summary>
     public static void Require() => SystemPart.Require(IsInstalled, "PostgreSQL");

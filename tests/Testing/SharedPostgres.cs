@@ -15,7 +15,7 @@ public sealed class SharedPostgres : IAsyncDisposable
     public static Task<PostgresServer> ServerAsync() =>
         s_server?.Value ?? throw new InvalidOperationException("The test project must import DatabaseTests.props.");
 
-    /// <summary>Creates an empty database and returns its connection string.</summary>
+    /// <summary>Creates an empty database and returns its connection string, whose time limits only end a test that hangs.</summary>
     public static async Task<string> CreateDatabaseAsync() => await (await ServerAsync()).CreateDatabaseAsync($"world_{Guid.NewGuid():N}");
 
     public async ValueTask DisposeAsync()

@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Storage;
 /// <summary>Runs SERIALIZABLE transactions, again from the beginning when another one stopped them: both databases ask for that.</summary>
 public static class SerializableTransactions
 {
-    /// <summary>All attempts together take no longer, unless the caller allows more.</summary>
+    /// <summary>All attempts together take no longer, unless the caller or the connection string's <c>Timeout</c> allows more.</summary>
     /// <remarks>Their number is not limited: of n transactions that all conflict, the last can need n attempts.</remarks>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
@@ -50,7 +50,8 @@ public static class SerializableTransactions
         var (began, conflicts, isCommitted) = (Stopwatch.GetTimestamp(), 0, false);
         Exception? lastConflict = null;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(Timeout + extraTime);
+        var limit = LimitOf(database) + extraTime;
+        timeout.CancelAfter(limit);
         try
         {
             while (true)
@@ -73,7 +74,7 @@ public static class SerializableTransactions
         }
         catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
         {
-            var seconds = (Timeout + extraTime).TotalSeconds;
+            var seconds = limit.TotalSeconds;
             var problem = lastConflict is null
                 ? $"The database did not respond within {seconds:0} s."
                 : $"The transaction did not commit within {seconds:0} s; conflicts with other transactions: {conflicts}.";
@@ -85,6 +86,13 @@ public static class SerializableTransactions
         {
             TransactionMetrics.Ended(file, method, Stopwatch.GetElapsedTime(began), retries: conflicts, isCommitted);
         }
+    }
+
+    // A transaction includes opening its connection, so a shorter limit would silently override the time that is allowed for that.
+    private static TimeSpan LimitOf(NpgsqlDataSource database)
+    {
+        using var unopened = database.CreateConnection();
+        return TimeSpan.FromSeconds(Math.Max(Timeout.TotalSeconds, unopened.ConnectionTimeout));
     }
 
     private static async Task<T> TryAsync<T>(

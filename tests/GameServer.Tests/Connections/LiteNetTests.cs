@@ -107,7 +107,7 @@ public class LiteNetTests
         Assert.Equal((recorded.Length, 3, 0), (metrics.PacketsDropped(DropReason.Repeated), connections.Waiting, stranger.Available));
     }
 
-    [Fact(Timeout = 60_000)]
+    [Fact(Timeout = 180_000)]
     public async Task An_address_that_returns_no_cookie_is_not_admitted_and_gets_less_than_it_sent()
     {
         await using var server = await TestServer.StartAsync(ticks: false);

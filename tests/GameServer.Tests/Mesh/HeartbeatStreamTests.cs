@@ -7,7 +7,6 @@ namespace PlanetarySurvival.GameServer.Tests.Mesh;
 
 public sealed class HeartbeatStreamTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     [Fact]
     public async Task Heartbeats_share_one_stream()
@@ -17,7 +16,7 @@ public sealed class HeartbeatStreamTests
         var stream = await RegisterAsync(channel);
 
         for (var request = 1ul; request <= 5; request++)
-            Assert.Equal(request, (await stream.SendAsync(new() { Request = request }, Patience, default)).Request);
+            Assert.Equal(request, (await stream.SendAsync(new() { Request = request }, Wait.Limit, default)).Request);
 
         Assert.Equal((1, 5), (coordinator.Streams, coordinator.HeartbeatCount));
     }
@@ -28,14 +27,14 @@ public sealed class HeartbeatStreamTests
         await using var coordinator = await OneHandCoordinator.StartAsync();
         using var channel = MeshChannel.Create(coordinator.Address, TestServer.MeshSecret);
         var stream = await RegisterAsync(channel);
-        await stream.SendAsync(new() { Request = 1 }, Patience, default);
+        await stream.SendAsync(new() { Request = 1 }, Wait.Limit, default);
 
-        coordinator.Delay = Patience;
+        coordinator.Delay = Wait.Limit;
         var late = await Assert.ThrowsAsync<RpcException>(() => stream.SendAsync(new() { Request = 2 }, TimeSpan.FromMilliseconds(50), default));
         coordinator.Delay = TimeSpan.Zero;
 
         Assert.Equal(StatusCode.DeadlineExceeded, late.StatusCode);
-        Assert.Equal(3ul, (await stream.SendAsync(new() { Request = 3 }, Patience, default)).Request);
+        Assert.Equal(3ul, (await stream.SendAsync(new() { Request = 3 }, Wait.Limit, default)).Request);
     }
 
     [Fact]
@@ -44,12 +43,12 @@ public sealed class HeartbeatStreamTests
         await using var coordinator = await OneHandCoordinator.StartAsync();
         using var channel = MeshChannel.Create(coordinator.Address, TestServer.MeshSecret);
         var stream = await RegisterAsync(channel);
-        await stream.SendAsync(new() { Request = 1 }, Patience, default);
+        await stream.SendAsync(new() { Request = 1 }, Wait.Limit, default);
 
         await coordinator.Stopping.CancelAsync();
         await Wait.UntilAsync(() => coordinator.StreamsEnded == 1, "the stream to end");
 
-        Assert.Equal(2ul, (await stream.SendAsync(new() { Request = 2 }, Patience, default)).Request);
+        Assert.Equal(2ul, (await stream.SendAsync(new() { Request = 2 }, Wait.Limit, default)).Request);
         Assert.Equal((2, 2), (coordinator.Streams, coordinator.HeartbeatCount));
     }
 

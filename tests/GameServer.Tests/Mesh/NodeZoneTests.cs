@@ -33,7 +33,7 @@ public sealed class NodeZoneTests : IDisposable
         await using var api = await StartApiAsync();
         await using var server = await StartServerAsync(given, node);
 
-        await Service(server).ExecuteTask!.WaitAsync(TimeSpan.FromMinutes(1));
+        await Service(server).ExecuteTask!.WaitAsync(Wait.Limit);
 
         Assert.Equal((expected, requests), (server.Get<IOptions<MeshOptions>>().Value.Zone, _requests));
     }

@@ -48,7 +48,7 @@ public sealed class PeerBatchTests
         var echo = new Echo();
         await echo.WriteAsync(new Wire.PeerFrame { Payload = ByteString.CopyFrom(Convert.FromHexString(hex)) });
 
-        await link.RunAsync(echo, echo, default).WaitAsync(TimeSpan.FromMinutes(1));
+        await link.RunAsync(echo, echo, default).WaitAsync(Wait.Limit);
 
         Assert.Equal((true, 0), (link.IsBroken, frames));
     }

@@ -81,7 +81,6 @@ public sealed class CheckpointCommitTests(WorldDatabase world) : IClassFixture<W
         Assert.Equal(0, await world.ScalarAsync<long>($"SELECT count(*) FROM held_checkpoints WHERE region IN ({Ids})"));
     }
 
-    /// <summary>In the second tier, because these saves of 17 MB run against the real deadline of a transaction.</summary>
     [Fact]
     [Trait("Tier", "2")]
     public async Task A_checkpoint_above_the_message_limit_of_CockroachDB_is_held_in_parts_and_committed_whole()

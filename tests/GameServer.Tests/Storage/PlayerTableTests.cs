@@ -207,8 +207,10 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
     [Trait("Tier", "2")]
     public async Task A_save_with_many_rows_may_take_longer_than_a_small_one()
     {
-        var (_, table) = Server();
-        await table.ClaimAsync(Load(session: 1), default);
+        var (incarnation, patient) = Server();
+        await patient.ClaimAsync(Load(session: 1), default);
+        await using var impatient = NpgsqlDataSource.Create($"{world.ConnectionString};Timeout=5");
+        var table = new PlayerTable(impatient, "game-server-0", incarnation);
         await using var postgresOnly = NpgsqlDataSource.Create($"{world.ConnectionString};Application Name=PostgreSQL only");
         await using var slowDown = postgresOnly.CreateCommand(
             $"""

@@ -12,7 +12,7 @@ public sealed class HungDatabaseTests
         const int connections = 40;
         await using var server = await PostgresServer.StartAsync();
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Configuration["ConnectionStrings:world"] = $"{server.ConnectionString};Maximum Pool Size={connections};Timeout=120;Command Timeout=120";
+        builder.Configuration["ConnectionStrings:world"] = $"{server.ConnectionString};Maximum Pool Size={connections}";
         builder.AddWorldDatabase();
         using var host = builder.Build();
         var database = host.Services.GetRequiredService<NpgsqlDataSource>();

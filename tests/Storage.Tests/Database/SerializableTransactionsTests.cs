@@ -27,7 +27,7 @@ public sealed class SerializableTransactionsTests
                     await database.RunSerializableAsync(CountAsync, cancellation);
                 return await CountAsync(connection, cancellation);
             },
-            default, extraTime: TimeSpan.FromMinutes(1));
+            default);
 
         Assert.Equal(13, count);
     }
@@ -36,23 +36,46 @@ public sealed class SerializableTransactionsTests
     public async Task A_transaction_that_is_stopped_each_time_is_given_up_and_says_so()
     {
         await using var database = await CounterAsync();
+        await using var impatient = NpgsqlDataSource.Create($"{database.ConnectionString};Timeout=1");
         var others = 0;
+        NpgsqlException exception = null!;
 
-        var exception = await Assert.ThrowsAsync<NpgsqlException>(() => database.RunSerializableAsync(
-            async (connection, cancellation) =>
+        // On a slow machine, the time can run out before the first conflict.
+        await Wait.UntilAsync(
+            async () =>
             {
-                await ReadAsync(connection, cancellation);
-                await database.RunSerializableAsync(CountAsync, CancellationToken.None);
-                others++;
-                return await CountAsync(connection, cancellation);
+                others = 0;
+                await database.ChangeRowsAsync("UPDATE counter SET value = 0 WHERE id = 1", [], default);
+                exception = await Assert.ThrowsAsync<NpgsqlException>(() => impatient.RunSerializableAsync(LoseAsync, default));
+                return others > 1;
             },
-            default));
+            "a transaction has lost to others");
 
         // The deadline can fall between the last competing commit and the conflict that it causes.
         Assert.Matches($"did not commit within 5 s; conflicts with other transactions: ({others}|{others - 1})[.]$", exception.Message);
         var timeout = Assert.IsType<TimeoutException>(exception.InnerException);
         Assert.Equal(PostgresErrorCodes.SerializationFailure, Assert.IsType<PostgresException>(timeout.InnerException).SqlState);
         Assert.Equal(others, await database.RunSerializableAsync(ReadAsync, default));
+
+        async Task<long> LoseAsync(NpgsqlConnection connection, CancellationToken cancellation)
+        {
+            await ReadAsync(connection, cancellation);
+            await database.RunSerializableAsync(CountAsync, CancellationToken.None);
+            others++;
+            return await CountAsync(connection, cancellation);
+        }
+    }
+
+    [Fact]
+    [Trait("Tier", "2")]
+    public async Task A_transaction_has_as_long_as_the_connection_string_allows_for_connecting()
+    {
+        await using var database = NpgsqlDataSource.Create($"{await SharedPostgres.CreateDatabaseAsync()};Timeout=6");
+
+        var exception = await Assert.ThrowsAsync<NpgsqlException>(() => database.RunSerializableAsync(
+            (_, cancellation) => new TaskCompletionSource<int>().Task.WaitAsync(cancellation), default));
+
+        Assert.Equal("The database did not respond within 6 s.", exception.Message);
     }
 
     private static async Task<NpgsqlDataSource> CounterAsync()

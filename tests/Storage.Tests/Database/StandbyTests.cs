@@ -19,8 +19,7 @@ public sealed class StandbyTests
         // The first one commits locally. The second finds its row, and has nothing to write.
         for (var attempt = 0; attempt < 2; attempt++)
         {
-            var write = database.RunSerializableAsync(
-                (connection, token) => connection.ReadRowsAsync(Insert, [], _ => 0, token), default, extraTime: TimeSpan.FromMinutes(5));
+            var write = database.ChangeRowsAsync(Insert, [], default);
             await Wait.UntilAsync(async () => write.IsCompleted || await CancelWaitAsync(), "the commit waits for the standby");
             Assert.Contains("standby", (await Assert.ThrowsAsync<NpgsqlException>(() => write)).Message);
             Assert.Single(await database.ReadRowsAsync("SELECT id FROM grants", [], _ => 0, default));

@@ -113,8 +113,8 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
     [Fact]
     public void Only_a_program_with_another_host_gives_up_a_statement_before_its_transaction_times_out()
     {
-        using var single = Build(_first!.ConnectionString);
-        using var configured = Build($"{_first.ConnectionString};CommandTimeout=1");
+        using var single = Build($"Host=127.0.0.1:{_first!.Port}");
+        using var configured = Build($"Host=127.0.0.1:{_first.Port};CommandTimeout=1");
 
         Assert.Equal(SerializableTransactions.Timeout.TotalSeconds, StatementSeconds(single));
         Assert.Equal(2, StatementSeconds(_program!));
