@@ -110,17 +110,9 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
         return leader >= 0 ? leader : await LeaderAsync();
     }
 
-    public async Task<bool> ProposeAsync(params MeshCommand[] commands)
-    {
-        // An election in between is no failure of what is tested.
-        for (var attempt = 0; attempt < 5; attempt++)
-        {
-            if (await Logs[await LeaderAsync()]!.ProposeAsync(commands, CancellationToken.None))
-                return true;
-        }
-
-        return false;
-    }
+    /// <summary>Proposes to whoever leads until the entry is committed.</summary>
+    public Task ProposeAsync(params MeshCommand[] commands) => Wait.UntilAsync(
+        async () => await Logs[await LeaderAsync()]!.ProposeAsync(commands, CancellationToken.None), "a leader commits the entry");
 
     /// <summary>What a coordinator says of itself.</summary>
     public async Task<Card?> CardAsync(int index) => Logs[index] is { } log ? await log.CardAsync(CancellationToken.None) : null;

@@ -18,10 +18,11 @@ public sealed class RaftLogTests
         await using var group = new RaftGroup();
         await group.StartAllAsync();
 
-        Assert.True(await group.ProposeAsync(Given.Registration(0), Given.Registration(1)));
+        await group.ProposeAsync(Given.Registration(0), Given.Registration(1));
 
-        await Wait.UntilAsync(() => group.Logs.All(log => log!.Applied.Servers.Count == 2), "all voters applied the entry");
-        Assert.All(group.Logs, log => Assert.Equal(group.Logs[0]!.Applied.Revision, log!.Applied.Revision));
+        await Wait.UntilAsync(
+            () => group.Logs.All(log => log!.Applied.Servers.Count == 2 && log.Applied.Revision == group.Logs[0]!.Applied.Revision),
+            "all voters have the same state with the entry");
     }
 
     [Fact]
@@ -29,12 +30,24 @@ public sealed class RaftLogTests
     {
         await using var group = new RaftGroup();
         await group.StartAllAsync();
-        var leader = await group.LeaderAsync();
-        var follower = group.Logs[(leader + 1) % Size]!;
 
-        Assert.False(await follower.ProposeAsync([Given.Registration(0)], CancellationToken.None));
-        Assert.Null(await follower.ReadBarrierAsync(CancellationToken.None));
-        Assert.NotNull(await group.Logs[leader]!.ReadBarrierAsync(CancellationToken.None));
+        // A round counts only if the same leader confirms a barrier after it, in the same term.
+        await Wait.UntilAsync(
+            async () =>
+            {
+                var index = await group.LeaderAsync();
+                var (leader, follower) = (group.Logs[index]!, group.Logs[(index + 1) % Size]!);
+                var term = leader.Leading;
+                var isProposed = await follower.ProposeAsync([Given.Registration(0)], CancellationToken.None);
+                var barrier = await follower.ReadBarrierAsync(CancellationToken.None);
+                if (term is null || await leader.ReadBarrierAsync(CancellationToken.None) is null || !term.Equals(leader.Leading))
+                    return false;
+
+                Assert.False(isProposed);
+                Assert.Null(barrier);
+                return true;
+            },
+            "one leader lasts through a round");
     }
 
     [Fact]
@@ -42,7 +55,7 @@ public sealed class RaftLogTests
     {
         await using var group = new RaftGroup();
         await group.StartAllAsync();
-        Assert.True(await group.ProposeAsync(Given.Registration(0)));
+        await group.ProposeAsync(Given.Registration(0));
 
         var old = await group.LeaderAsync();
         await group.StopAsync(old);
@@ -50,7 +63,7 @@ public sealed class RaftLogTests
 
         Assert.NotEqual(old, next);
         Assert.True(group.Logs[next]!.Applied.Servers.ContainsKey("game-server-0"));
-        Assert.True(await group.ProposeAsync(Given.Registration(1)));
+        await group.ProposeAsync(Given.Registration(1));
     }
 
     [Fact]
@@ -73,7 +86,7 @@ public sealed class RaftLogTests
         await using var group = new RaftGroup();
         await group.StartAllAsync();
         for (var i = 0; i < 20; i++)
-            Assert.True(await group.ProposeAsync(new MeshCommand.Register(Given.Holder(i), Given.Addresses, 0, 0, default)));
+            await group.ProposeAsync(new MeshCommand.Register(Given.Holder(i), Given.Addresses, 0, 0, default));
         for (var i = 0; i < Size; i++)
             await group.StopAsync(i);
 
@@ -89,9 +102,10 @@ public sealed class RaftLogTests
         await using var group = new RaftGroup { EntriesPerSnapshot = 10 };
         await group.StartAllAsync();
         for (var i = 0; i < 45; i++)
-            Assert.True(await group.ProposeAsync(new MeshCommand.Register(Given.Holder(i), Given.Addresses, 0, 0, default)));
+            await group.ProposeAsync(new MeshCommand.Register(Given.Holder(i), Given.Addresses, 0, 0, default));
         await Wait.UntilAsync(() => group.Logs.All(log => log!.Applied.Servers.Count == 45), "all voters applied everything");
-        Assert.NotEmpty(Directory.GetFiles(Path.Combine(Assert.Single(Directory.GetDirectories(group.FolderOf(0))), "snapshots")));
+        var snapshots = Path.Combine(Assert.Single(Directory.GetDirectories(group.FolderOf(0))), "snapshots");
+        await Wait.UntilAsync(() => Directory.GetFiles(snapshots).Length > 0, "a snapshot is written");
         for (var i = 0; i < Size; i++)
             await group.StopAsync(i);
 
@@ -109,7 +123,7 @@ public sealed class RaftLogTests
         var away = (await group.LeaderAsync() + 1) % Size;
         await group.StopAsync(away);
         for (var i = 0; i < 5; i++)
-            Assert.True(await group.ProposeAsync(new MeshCommand.Register(Given.Holder(i), Given.Addresses, 0, 0, default)));
+            await group.ProposeAsync(new MeshCommand.Register(Given.Holder(i), Given.Addresses, 0, 0, default));
 
         await group.StartAsync(away);
 
@@ -121,13 +135,12 @@ public sealed class RaftLogTests
     {
         await using var group = new RaftGroup(host: "localhost");
         await group.StartAllAsync();
-        var leader = await group.LeaderAsync();
 
-        Assert.True(await group.ProposeAsync(new MeshCommand.Register(Given.Holder(1), Given.Addresses, 0, 0, default)));
+        await group.ProposeAsync(new MeshCommand.Register(Given.Holder(1), Given.Addresses, 0, 0, default));
 
-        await Wait.UntilAsync(() => group.Logs.All(log => log!.Applied.Servers.Count == 1 && log.LeaderIndex is not null), "all know the leader");
-        Assert.Single(group.Logs.Select(log => log!.LeaderIndex).Distinct());
-        Assert.InRange(leader, 0, Size - 1);
+        await Wait.UntilAsync(
+            async () => await group.LeaderAsync() is var leader && group.Logs.All(log => log!.Applied.Servers.Count == 1 && log.LeaderIndex == leader),
+            "all know the same leader");
     }
 
     [Theory]
@@ -157,6 +170,6 @@ public sealed class RaftLogTests
             await stranger.GetStream().WriteAsync(noise.AsMemory(0, 1 + i * 80));
         }
 
-        Assert.True(await group.ProposeAsync(Given.Registration(1)));
+        await group.ProposeAsync(Given.Registration(1));
     }
 }

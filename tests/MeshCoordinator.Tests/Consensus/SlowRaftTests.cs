@@ -13,11 +13,11 @@ public sealed class SlowRaftTests
         await using var group = new RaftGroup();
         group.DelayTraffic(TimeSpan.FromMilliseconds(120));
         await group.StartAllAsync();
-        Assert.True(await group.ProposeAsync(Given.Registration(0)));
+        await group.ProposeAsync(Given.Registration(0));
 
         await group.StopAsync(await group.LeaderAsync());
 
-        Assert.True(await group.ProposeAsync(Given.Registration(1)));
+        await group.ProposeAsync(Given.Registration(1));
         await Wait.UntilAsync(() => group.Logs.All(log => log is null or { Applied.Servers.Count: 2 }), "the remaining voters applied both entries");
     }
 
@@ -30,7 +30,7 @@ public sealed class SlowRaftTests
 
         var hanging = await group.HangAsync(await group.LeaderAsync());
 
-        Assert.True(await group.ProposeAsync(Given.Registration(0)));
+        await group.ProposeAsync(Given.Registration(0));
 
         // Each request that is given up costs a connection. With the long limit there would be six in the time that a test waits.
         var before = hanging.Ignored;
@@ -47,7 +47,7 @@ public sealed class SlowRaftTests
         var away = (await group.LeaderAsync() + 1) % 3;
 
         await group.StopAsync(away);
-        Assert.True(await group.ProposeAsync(Given.Registration(0)));
+        await group.ProposeAsync(Given.Registration(0));
 
         await Wait.UntilAsync(() => logs.Of("").Any(IsAboutIt), "the leader reports the missing voter");
         Assert.DoesNotContain(logs.Of(""), line => line.Level >= LogLevel.Error || (line.Level == LogLevel.Warning && IsAboutIt(line)));

@@ -65,9 +65,13 @@ public sealed class UnreadableLogTests
     {
         var group = new RaftGroup(size: 1) { Voters = 1, EntriesPerSnapshot = entriesPerSnapshot };
         await group.StartAllAsync();
-        Assert.True(await group.ProposeAsync(Given.Registration(0)));
-        if (entriesPerSnapshot == 1)
-            await Wait.UntilAsync(async () => await group.ProposeAsync(Given.Registration(0)) && Snapshots(group).Length > 0, "a snapshot is written");
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await group.ProposeAsync(Given.Registration(0));
+                return entriesPerSnapshot > 1 || Snapshots(group).Length > 0;
+            },
+            "the entry or a snapshot is written");
         await group.StopAsync(0);
         return group;
     }

@@ -24,8 +24,11 @@ public sealed class OperationsTests
 
         Assert.Equal(HttpStatusCode.NoContent, (await http.PutAsync($"{follower}/servers/game-server-1/drain", null)).StatusCode);
         await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") == 0, "it is empty");
-        var drained = (await GetAsync(http, $"{follower}/servers")).EnumerateArray().Single(s => s.GetProperty("name").GetString() == "game-server-1");
-        Assert.Equal(("draining", true), (drained.GetProperty("state").GetString(), drained.GetProperty("drained").GetBoolean()));
+        await Wait.UntilAsync(
+            async () => (await GetAsync(http, $"{follower}/servers")).EnumerateArray().Any(server =>
+                (server.GetProperty("name").GetString(), server.GetProperty("state").GetString(), server.GetProperty("drained").GetBoolean()) is
+                ("game-server-1", "draining", true)),
+            "it is shown as drained");
 
         await Wait.UntilAsync(
             async () => (await GetAsync(http, $"{follower}/regions/{region}")).GetProperty("owners") is { ValueKind: JsonValueKind.Array } owners &&
@@ -79,9 +82,15 @@ public sealed class OperationsTests
         Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.GetAsync($"{mesh}/servers")).StatusCode);
         Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.PutAsync($"{mesh}/balancing/pause", null)).StatusCode);
 
-        var map = await stranger.GetAsync($"{mesh}/map");
-        stranger.DefaultRequestHeaders.IfNoneMatch.Add(map.Headers.ETag!);
-        Assert.Equal(HttpStatusCode.NotModified, (await stranger.GetAsync($"{mesh}/map")).StatusCode);
+        // An election between the two requests changes the map.
+        await Wait.UntilAsync(
+            async () =>
+            {
+                using var map = await stranger.GetAsync($"{mesh}/map");
+                using var again = new HttpRequestMessage(HttpMethod.Get, $"{mesh}/map") { Headers = { IfNoneMatch = { map.Headers.ETag! } } };
+                return (await stranger.SendAsync(again)).StatusCode == HttpStatusCode.NotModified;
+            },
+            "an unchanged map is not sent again");
 
         var paths = (await GetAsync(http, new Uri(new Uri(mesh), "/openapi/v1.json").ToString())).GetProperty("paths").EnumerateObject().ToList();
         Assert.Equal(

@@ -18,9 +18,6 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     private readonly int[] _raft = Ports();
     private readonly int[] _grpc = Ports();
     private readonly int[] _http = Ports();
-    // Those that have lost their logs wait for each other first, and busy machines make all of it longer.
-    private static readonly TimeSpan LeaderTimeMax = Wait.Limit;
-
     private readonly Task<InProcessService>?[] _services = new Task<InProcessService>?[Size];
     private readonly ChildProcess?[] _processes = new ChildProcess?[Size];
     private readonly GrpcChannel[] _channels;
@@ -89,7 +86,7 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
         (int, Wire.GetMapReply)? leader = null;
         try
         {
-            await Wait.UntilAsync(HasLeaderAsync, "a coordinator leads", LeaderTimeMax);
+            await Wait.UntilAsync(HasLeaderAsync, "a coordinator leads");
             return leader!.Value;
         }
         catch (TimeoutException exception)
@@ -125,13 +122,11 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
             ?? Lines.Skip(oldLines).Where(line => line.StartsWith($"{index}:", StringComparison.Ordinal));
     }
 
-    /// <summary>Reports a crash until a leader has committed that, as the AppHost does. Returns the leader's index.</summary>
-    public async Task<int> ReportExitAsync(FakeGameServer server)
+    /// <summary>Reports a crash until a leader has committed that, as the AppHost does.</summary>
+    public async Task ReportExitAsync(FakeGameServer server)
     {
-        var leader = -1;
         var report = new Wire.ReportExitRequest { Server = server.Name, Incarnation = ByteString.CopyFrom(server.Incarnation), ExitCode = 137 };
-        await Wait.UntilAsync(async () => (await Client(leader = await LeaderAsync()).ReportExitAsync(report)).Ok, "a leader accepts the report");
-        return leader;
+        await Wait.UntilAsync(async () => (await Client(await LeaderAsync()).ReportExitAsync(report)).Ok, "a leader accepts the report");
     }
 
     /// <summary>The answer of one coordinator; null if it does not answer.</summary>

@@ -21,11 +21,10 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
 
         await servers[1].KillAsync();
         var since = Stopwatch.StartNew();
-        var leader = await cluster.ReportExitAsync(servers[1]);
-        await UntilMapAsync(cluster, leader, map => map.Regions.All(r => r.Open && r.Owner != servers[1].Name), "every region is open elsewhere");
+        await cluster.ReportExitAsync(servers[1]);
+        var after = await UntilMapAsync(cluster, map => map.Regions.All(r => r.Open && r.Owner != servers[1].Name), "every region is open elsewhere");
         output.WriteLine($"From the report to open: {since.ElapsedMilliseconds} ms");
 
-        var after = (await cluster.TryGetMapAsync(leader))!.Map;
         foreach (var old in before.Regions.Where(r => r.Owner == servers[1].Name))
         {
             var next = after.Regions.Single(r => r.Region == old.Region);
@@ -86,9 +85,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
             await cluster.KillAsync(i);
         for (var i = 0; i < 3; i++)
             cluster.Start(i);
-        var leader = await cluster.LeaderAsync();
 
-        var after = (await cluster.TryGetMapAsync(leader))!.Map;
+        var after = (await cluster.LeadersReplyAsync()).Reply.Map;
         Assert.True(after.Revision >= before.Revision);
         Assert.Equal(
             before.Regions.Select(r => (r.Region, r.Epoch, r.Owner)).Order(), after.Regions.Select(r => (r.Region, r.Epoch, r.Owner)).Order());
@@ -110,7 +108,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         cluster.LoseLog(lost);
         cluster.Start(lost);
 
-        var after = await UntilMapAsync(cluster, lost, map => map.Regions.Count == 8, "it has the map again");
+        var after = await UntilMapAsync(cluster, map => map.Regions.Count == 8, "it has the map again", coordinator: lost);
         Assert.Equal(before.Regions.Select(r => (r.Region, r.Epoch)).Order(), after.Regions.Select(r => (r.Region, r.Epoch)).Order());
 
         // It catches up before it gets its vote.
@@ -145,7 +143,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         await cluster.LeaderAsync();
 
         // The times are the leader's own: on a busy machine, this test learns of the election seconds late.
-        await Wait.UntilAsync(() => cluster.Lines.Skip(oldLines).Any(IsOpening), "a region is open", TimeSpan.FromSeconds(40));
+        await Wait.UntilAsync(() => cluster.Lines.Skip(oldLines).Any(IsOpening), "a region is open");
         var lines = cluster.Lines[oldLines..];
         var opened = lines.First(IsOpening);
         var elected = lines.TakeWhile(line => line != opened)
@@ -169,10 +167,9 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         await SettledAsync(cluster, servers);
-        var leader = await cluster.LeaderAsync();
 
         await servers[0].KillAsync();
-        await UntilMapAsync(cluster, leader, map => map.Regions.All(r => r.Open && r.Owner != "game-server-0"), "its regions are open elsewhere");
+        await UntilMapAsync(cluster, map => map.Regions.All(r => r.Open && r.Owner != "game-server-0"), "its regions are open elsewhere");
 
         var again = await new FakeGameServer(cluster, "game-server-0").StartAsync();
         await Wait.UntilAsync(() => again.HoldsItsRegions, "the new start holds a region");
@@ -187,16 +184,15 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
         var servers = await StartServersAsync(cluster);
         await SettledAsync(cluster, servers);
-        var leader = await cluster.LeaderAsync();
 
         await database.StopAsync();
         await servers[2].KillAsync();
-        leader = await cluster.ReportExitAsync(servers[2]);
-        await UntilMapAsync(cluster, leader, map => map.Regions.All(r => r.Open && r.Owner != servers[2].Name), "proof of death opens the regions");
+        await cluster.ReportExitAsync(servers[2]);
+        await UntilMapAsync(cluster, map => map.Regions.All(r => r.Open && r.Owner != servers[2].Name), "proof of death opens the regions");
 
         await database.ResumeAsync();
         await Wait.UntilAsync(
-            async () => await cluster.TryGetMapAsync(leader) is { } reply && Same(await ReadFencesAsync(database.ConnectionString), reply.Map),
+            async () => Same(await ReadFencesAsync(database.ConnectionString), (await cluster.LeadersReplyAsync()).Reply.Map),
             "the fences stand at the epochs of the map");
         await StopAsync(servers[..2]);
 
@@ -212,11 +208,10 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         var servers = await StartServersAsync(cluster);
         servers[1].Transfers = 5;
         await SettledAsync(cluster, servers);
-        var leader = await cluster.LeaderAsync();
 
         servers[1].Draining = true;
         await UntilMapAsync(
-            cluster, leader, map => map.Regions.All(r => r is { Open: true, BackupSynced: true } && r.Owner != servers[1].Name && r.Backup != servers[1].Name),
+            cluster, map => map.Regions.All(r => r is { Open: true, BackupSynced: true } && r.Owner != servers[1].Name && r.Backup != servers[1].Name),
             "everything is moved away");
 
         await servers[1].KillAsync();
@@ -246,25 +241,29 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     internal static async Task<Wire.MeshMap> SettledAsync(CoordinatorCluster cluster, FakeGameServer[] servers)
     {
         return await UntilMapAsync(
-            cluster, await cluster.LeaderAsync(),
+            cluster,
             map => map.Regions.Count == 8 && map.Regions.All(r => r is { Open: true, Moving: false, BackupSynced: true }) &&
                 map.Regions.GroupBy(r => r.Owner).All(g => g.Count() is 2 or 3) && servers.All(s => s.HoldsItsRegions && s.Map.Revision == map.Revision),
             "the mesh is settled");
     }
 
-    private static async Task<Wire.MeshMap> UntilMapAsync(CoordinatorCluster cluster, int leader, Func<Wire.MeshMap, bool> holds, string what)
+    /// <summary>Asks whoever leads at each moment, unless a coordinator is named.</summary>
+    private static async Task<Wire.MeshMap> UntilMapAsync(
+        CoordinatorCluster cluster, Func<Wire.MeshMap, bool> holds, string what, int? coordinator = null)
     {
         var newest = new Wire.MeshMap();
         try
         {
-            await Wait.UntilAsync(
-                async () => await cluster.TryGetMapAsync(leader) is { Map: { } map } && holds(newest = map), what, TimeSpan.FromSeconds(40));
+            await Wait.UntilAsync(async () => await AskAsync() is { Map: { } map } && holds(newest = map), what);
             return newest;
         }
         catch (TimeoutException exception)
         {
             throw new TimeoutException($"{exception.Message}\n{newest}\n{cluster.Output}", exception);
         }
+
+        async Task<Wire.GetMapReply?> AskAsync() =>
+            coordinator is { } index ? await cluster.TryGetMapAsync(index) : (await cluster.LeadersReplyAsync()).Reply;
     }
 
     private static async Task<Dictionary<long, long>> ReadFencesAsync(string database)

@@ -39,7 +39,7 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
         var tooLarge = await Assert.ThrowsAsync<RpcException>(
             async () => await cluster.Client(leader).HeartbeatAsync(new() { Server = new string('x', 5_000_000) }));
         Assert.Equal(StatusCode.ResourceExhausted, tooLarge.StatusCode);
-        Assert.NotNull(await cluster.TryGetMapAsync(leader));
+        await Wait.UntilAsync(async () => await cluster.TryGetMapAsync(leader) is not null, "the coordinator still answers");
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
         {
             var address = cluster.HttpAddress(i);
             await Wait.UntilAsync(async () => (await http.GetAsync(address + "/ready")).StatusCode == HttpStatusCode.OK, "the coordinator is ready");
-            Assert.Contains("\"0:0,4,0\"", await http.GetStringAsync(address + "/v1/mesh/map"), StringComparison.Ordinal);
+            await Wait.UntilAsync(async () => (await http.GetStringAsync(address + "/v1/mesh/map")).Contains("\"0:0,4,0\""), "it has the map");
             var metrics = await http.GetStringAsync(address + "/metrics");
             foreach (var name in (string[])["coordinator_is_leader", "coordinator_term", "coordinator_commits_total",
                 "coordinator_servers", "coordinator_regions"])

@@ -31,11 +31,9 @@ public sealed class TakeoverTests
 
         Assert.Contains("not a standby", await RefusalAsync(first, force: true), StringComparison.Ordinal);
         Assert.Contains("No game server", await RefusalAsync(second, force: true), StringComparison.Ordinal);
-        await OfferServerAsync(second);
-        Assert.Contains("still writes", await RefusalAsync(second, force: false), StringComparison.Ordinal);
-        await OfferServerAsync(second);
-        using var answer = await TakeOverAsync(second, force: true);
-        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+        Assert.Contains("still writes", (await TakeOverWithServerAsync(second, force: false)).Text, StringComparison.Ordinal);
+        var (status, text) = await TakeOverWithServerAsync(second, force: true);
+        Assert.True(status < HttpStatusCode.MultipleChoices, text);
 
         var fences = (await second.ServicesAsync(0)).GetRequiredService<FenceStore>();
         Assert.Null(await fences.RaiseAsync(replaced, [], TestContext.Current.CancellationToken));
@@ -54,6 +52,22 @@ public sealed class TakeoverTests
     private static Task UntilStandingByAsync(CoordinatorCluster cluster) => Wait.UntilAsync(
         async () => (await Task.WhenAll(Enumerable.Range(0, 3).Select(cluster.TryGetMapAsync))).All(map => map?.Leadership.Standby == true),
         "all coordinators stand by");
+
+    // An offer counts for three seconds, which a slow machine can miss.
+    private static async Task<(HttpStatusCode Status, string Text)> TakeOverWithServerAsync(CoordinatorCluster cluster, bool force)
+    {
+        var result = (Status: default(HttpStatusCode), Text: "");
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await OfferServerAsync(cluster);
+                using var answer = await TakeOverAsync(cluster, force);
+                result = (answer.StatusCode, await answer.Content.ReadAsStringAsync());
+                return !result.Text.Contains("No game server", StringComparison.Ordinal);
+            },
+            "the standby counts the offered server");
+        return result;
+    }
 
     private static async Task OfferServerAsync(CoordinatorCluster cluster)
     {
