@@ -8,8 +8,6 @@ namespace PlanetarySurvival.Gateway.Tests;
 /// <summary>What HTTP clients do not send, and attackers do. All of it comes by a plain socket, so that no library mends it on the way.</summary>
 public sealed class AttackTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
     /// <summary>The fake coordinator answers "mesh-coordinator-…" at /inside to who knows the mesh's secret; a stranger does not.</summary>
     [Theory]
     [InlineData("PUT /coordinator/inside HTTP/1.1")]
@@ -141,7 +139,7 @@ public sealed class AttackTests(GatewayFixture fixture) : IClassFixture<GatewayF
     {
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, (gateway ?? fixture.Gateway).Http);
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(Wait.Limit);
         var stream = client.GetStream();
         var answer = new StringBuilder();
         var buffer = new byte[64 * 1024];

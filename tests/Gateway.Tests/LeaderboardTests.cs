@@ -97,7 +97,7 @@ public sealed class LeaderboardTests(GatewayFixture fixture) : IClassFixture<Gat
         var shown = "";
         try
         {
-            await Wait.UntilAsync(async () => (shown = await ShownAsync()) == expected, expected, TimeSpan.FromSeconds(10));
+            await Wait.UntilAsync(async () => (shown = await ShownAsync()) == expected, expected);
         }
         catch (TimeoutException)
         {

@@ -9,7 +9,6 @@ namespace PlanetarySurvival.Gateway.Tests;
 /// <summary>What the live map is told. How it looks is seen in Integration.Tests.</summary>
 public sealed class MissionControlTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
-    private static readonly TimeSpan Patience = Wait.Limit;
 
     [Fact]
     public async Task Who_looks_is_told_regions_when_they_change_and_players_all_the_time()
@@ -129,14 +128,14 @@ public sealed class MissionControlTests(GatewayFixture fixture) : IClassFixture<
         var socket = new ClientWebSocket();
         if (origin is not null)
             socket.Options.SetRequestHeader("Origin", origin);
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(Wait.Limit);
         await socket.ConnectAsync(new Uri($"ws://127.0.0.1:{fixture.Gateway.Http}/map/live"), limit.Token);
         return socket;
     }
 
     private static async Task<JsonElement> ReadAsync(ClientWebSocket socket)
     {
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(Wait.Limit);
         var buffer = new byte[64 * 1024];
         var length = 0;
         while (true)

@@ -87,7 +87,7 @@ public sealed class SharedCacheTests
         await Wait.UntilAsync(AllWorksAsync, "all uses");
 
         await sentinels.KillMasterAsync();
-        await Wait.UntilAsync(AllWorksAsync, "all uses with the next master", TimeSpan.FromSeconds(60));
+        await Wait.UntilAsync(AllWorksAsync, "all uses with the next master");
 
         async Task<bool> AllWorksAsync()
         {

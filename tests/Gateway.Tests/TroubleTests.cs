@@ -28,7 +28,7 @@ public sealed class TroubleTests(GatewayFixture fixture) : IClassFixture<Gateway
         };
         await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, settings, untilReady: false, asProcess: true);
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => ReadinessAsync())).WaitAsync(TimeSpan.FromSeconds(30));
+        var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => ReadinessAsync())).WaitAsync(Wait.Limit);
 
         Assert.All(answers, answer => Assert.Contains("redis: Degraded", answer));
         redis.Hang(false);
@@ -57,9 +57,16 @@ public sealed class TroubleTests(GatewayFixture fixture) : IClassFixture<Gateway
         fixture.Mesh.Servers[1].Locate = _ => new LocateReply { Presence = Presence.Here };
         await using var cache = await ConnectionMultiplexer.ConnectAsync(redis.ConnectionString);
 
+        // If Redis answers late, the gateway goes on without the hint.
         await cache.GetDatabase().StringSetAsync($"player:{player}", "game-server-1");
-        Assert.Equal("game-server-1", await ServerAsync());
-        Assert.Equal((0, 1, 0), (fixture.Mesh.Servers[0].LocateCalls, fixture.Mesh.Servers[1].LocateCalls, fixture.Mesh.Servers[2].LocateCalls));
+        await Wait.UntilAsync(
+            async () =>
+            {
+                int[] before = [.. fixture.Mesh.Servers.Select(server => server.LocateCalls)];
+                Assert.Equal("game-server-1", await ServerAsync());
+                return fixture.Mesh.Servers.Zip(before, (server, calls) => server.LocateCalls - calls).SequenceEqual([0, 1, 0]);
+            },
+            "only the hinted server is asked");
 
         foreach (var stale in new[] { "game-server-2", "no-such-server", "" })
         {

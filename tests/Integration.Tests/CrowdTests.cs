@@ -115,7 +115,7 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
     }
 
     private async Task DivideACrowdedRegionAsync() => await UntilMoreTransfersAsync(await _mesh.UntilAsync(
-        now => now.Regions.Any(region => region.Players > 0 && region.Id.StartsWith("1:", StringComparison.Ordinal)), "players in a part", seconds: 180));
+        now => now.Regions.Any(region => region.Players > 0 && region.Id.StartsWith("1:", StringComparison.Ordinal)), "players in a part"));
 
     private async Task DrainAsync()
     {

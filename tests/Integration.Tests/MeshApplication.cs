@@ -9,8 +9,8 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
 
-/// <summary>A <see cref="RunningMesh"/> as a test fixture. At its end it checks that no secret was logged and that all SQL fits CockroachDB.</summary>
-public sealed class MeshApplication : RunningMesh, IAsyncLifetime
+/// <summary>A <see cref="RunningMesh"/> for tests. At its end it checks that no secret was logged and that all SQL fits CockroachDB.</summary>
+public sealed class MeshApplication : RunningMesh, ITestMesh
 {
     private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(10);
 
@@ -28,14 +28,14 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
     /// <summary>Whether the services take the branches of Windows and macOS, and are stopped without signals.</summary>
     public bool IsPortable { get; init; }
 
-    /// <summary>The lease from the next start on: the documented one for oversubscribed hosts, or null for the default.</summary>
+    /// <summary>The lease for oversubscribed hosts, with long limits for the database; or null for the defaults of both.</summary>
     public TimeSpan? Lease { get; set; } = TimeSpan.FromSeconds(3);
 
     /// <summary>Saves a quarter of the start, for tests that are not about Raft.</summary>
     public bool HasOneCoordinator { get; init; }
 
-    /// <summary>Whether the browser client's server runs, from the next start on.</summary>
-    public bool HasPlay { get; set; } = true;
+    /// <summary>Whether the browser client's server runs.</summary>
+    public bool HasPlay { get; init; } = true;
 
     /// <summary>Changes the resources before they start.</summary>
     public Action<IDistributedApplicationTestingBuilder>? Customize { get; init; }
@@ -56,16 +56,9 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         [.. App.Services.GetRequiredService<DistributedApplicationModel>().Resources.SelectMany(resource => resource.Annotations.OfType<EndpointAnnotation>()
             .Select(port => (resource.Name, port.Name, port.AllocatedEndpoint!.Port, port.Protocol == ProtocolType.Udp)))];
 
-    public HttpClient Gateway { get => SystemPart.OnLinux(field); private set; } = null!;
+    public HttpClient Gateway { get; private set; } = null!;
 
-    async ValueTask IAsyncLifetime.InitializeAsync()
-    {
-        if (!SystemPart.IsLinux)
-            return;
-
-        await InitializeAsync();
-        await UntilSettledAsync();
-    }
+    public Uri Play => App.GetEndpoint("play", "http");
 
     public async ValueTask InitializeAsync()
     {
@@ -82,10 +75,10 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
             await App.ResourceNotifications.WaitForResourceHealthyAsync("gateway", limit.Token);
 
             // The server that registers first may get all regions, and keeps them for as long as they are closed.
-            await UntilAsync(
+            await this.UntilAsync(
                 mesh => mesh.Leader is not null && Servers == mesh.Servers.Count(server =>
                     server.State == "ready" && (server.Regions > 0 || mesh.Regions.Any(region => region.Closed is not null))),
-                $"{Servers} ready servers with regions", (int)StartMax.TotalSeconds);
+                $"{Servers} ready servers with regions");
         }
         catch (Exception problem) when (problem is TimeoutException or OperationCanceledException)
         {
@@ -110,15 +103,6 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         await InitializeAsync();
     }
 
-    /// <summary>Runs <c>ops</c> against this mesh, asserts that it succeeds, and returns its output.</summary>
-    public async Task<string> OpsAsync(params string[] args)
-    {
-        await using var ops = ChildProcess.Start("/", ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), .. args, "--data", Folder]);
-        await ops.WaitForExitAsync(TimeSpan.FromMinutes(2));
-        Assert.True(ops.ExitCode == 0, ops.Output);
-        return ops.Output;
-    }
-
     /// <summary>The log files of the programs whose names begin so.</summary>
     public IEnumerable<string> LoggedLines(string program) =>
         Directory.GetFiles(Path.Combine(Folder, "logs"), $"{program}*").SelectMany(File.ReadLines);
@@ -131,39 +115,8 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         return client;
     }
 
-    public async Task<Mesh> MeshAsync() =>
-        await Gateway.GetFromJsonAsync<Mesh>("/v1/mesh") ?? throw new InvalidOperationException("The gateway answered nothing.");
-
-    /// <summary>Asks for the mesh until something holds of it.</summary>
-    public async Task<Mesh> UntilAsync(Func<Mesh, bool> condition, string what, int seconds = 180)
-    {
-        Mesh? mesh = null;
-        try
-        {
-            await Wait.UntilAsync(async () => condition(mesh = await MeshAsync()), what, TimeSpan.FromSeconds(seconds));
-            return mesh!;
-        }
-        catch (TimeoutException problem)
-        {
-            var (_, servers) = await App.Services.GetRequiredService<CoordinatorCalls>().AskAsync(HttpMethod.Get, "servers", default);
-            throw new TimeoutException($"{problem.Message} The leader's view of the servers: {servers}", problem);
-        }
-    }
-
-    /// <summary>Makes the leader forget the faults of all servers, as <c>ops reopen --all</c> does.</summary>
-    public async Task ReadmitServersAsync()
-    {
-        var coordinators = App.Services.GetRequiredService<CoordinatorCalls>();
-        await Wait.UntilAsync(
-            async () => (await coordinators.AskAsync(HttpMethod.Delete, "isolations", default)).IsAccepted,
-            "a leader readmits the servers");
-    }
-
-    /// <summary>Waits until nobody plays, every server has regions, and every region is open and has a replica.</summary>
-    public Task UntilSettledAsync() => UntilAsync(
-        now => now is { Leader: not null, Players: 0 } && now.Regions.All(region => region is { Open: true, Backup: not null }) &&
-            now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == Servers,
-        "a settled mesh without players");
+    public async Task<string> DiagnoseAsync() =>
+        $"The leader's view of the servers: {(await App.Services.GetRequiredService<CoordinatorCalls>().AskAsync(HttpMethod.Get, "servers", default)).Text}";
 
     /// <summary>The variables that a program was started with.</summary>
     public Dictionary<string, string> SettingsOf(string program)
@@ -208,6 +161,9 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
             builder.CreateResourceBuilder(coordinator).WithEnvironment("Planning__PlayersPerRegionMax", playersPerRegionMax);
         foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => IsStandby))
             builder.CreateResourceBuilder(program).WithEnvironment("Mesh__Standby", "true");
+        var world = builder.CreateResourceBuilder<IResourceWithConnectionString>("world").Resource.ConnectionStringExpression;
+        foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => Lease is not null))
+            builder.CreateResourceBuilder(program).WithEnvironment("ConnectionStrings__world", $"{world};{PostgresServer.Patience}");
         foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => Database is not null))
             builder.CreateResourceBuilder(program).WithEnvironment("ConnectionStrings__world", Database);
         foreach (var service in builder.Resources.OfType<ProjectResource>().Where(one => IsPortable && one.Name is not ("bots" or "play")))
@@ -267,17 +223,3 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
             Assert.DoesNotContain(secrets, secret => line.Contains(secret, StringComparison.Ordinal));
     }
 }
-
-/// <summary>What GET /v1/mesh says.</summary>
-public sealed record Mesh(
-    string? Leader, long Term, long Revision, long Players, long Transfers, long Disconnects,
-    IReadOnlyList<MeshServer> Servers, IReadOnlyList<MeshRegion> Regions);
-
-/// <summary>A server in the mesh.</summary>
-public sealed record MeshServer(string Name, string State, long Players, long Regions);
-
-/// <summary>A region in the mesh.</summary>
-public sealed record MeshRegion(string Id, string? Owner, string? Backup, long Epoch, long Players, bool Open, MeshClosure? Closed);
-
-/// <summary>Why a region stays closed.</summary>
-public sealed record MeshClosure(string Reason);

@@ -30,7 +30,7 @@ public sealed class OperatorTests
         async Task<string> OpsAsync(params string[] args)
         {
             await using var ops = ChildProcess.Start("/", ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), .. args, "--data", mesh.Folder]);
-            await ops.WaitForExitAsync(TimeSpan.FromMinutes(1));
+            await ops.WaitForExitAsync(Wait.Limit);
             Assert.True(ops.ExitCode == 0, ops.Output);
             return ops.Output;
         }

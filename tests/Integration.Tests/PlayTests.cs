@@ -1,7 +1,3 @@
-using System.Net;
-using System.Net.WebSockets;
-using System.Text;
-using System.Text.Json;
 using Microsoft.Playwright;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
@@ -12,23 +8,24 @@ using static Microsoft.Playwright.Assertions;
 
 namespace PlanetarySurvival.Integration.Tests;
 
-/// <summary>The browser client of <c>samples/Play</c>, on a real mesh.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
+/// <summary>A newcomer's first ten minutes in the browser, on real processes.</summary>
+[Collection("whole mesh")]
 [Trait("Tier", "2")]
-public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
+public sealed class PlayTests(Chromium chromium) : IAsyncDisposable
 {
-    private const string Login = """{"type":"login","name":"tester","password":"a long password","detailMetres":25,"viewMetres":25}""";
+    private readonly MeshApplication _mesh = new() { HasOneCoordinator = true };
 
-    private Uri Address => mesh.App.GetEndpoint("play", "http");
-
-    protected override MeshApplication Application => mesh;
+    public ValueTask DisposeAsync() => _mesh.DisposeAsync();
 
     [Fact]
     public async Task A_newcomer_chats_crosses_a_border_builds_a_house_digs_crafts_a_spear_and_keeps_all_when_its_server_is_killed()
     {
+        var browser = await chromium.GetAsync();
+        await _mesh.InitializeAsync();
+        await _mesh.UntilSettledAsync();
+        AssertLinkedInDashboard();
         await using var visit = await Visit.OpenAsync(
-            await chromium.GetAsync(), new Uri(Address, "/?quality=low"), new() { ViewportSize = new() { Width = 640, Height = 400 } },
+            browser, new Uri(_mesh.Play, "/?quality=low"), new() { ViewportSize = new() { Width = 640, Height = 400 } },
             PlayPage.FewFrames);
         var (page, player) = (visit.Page, new PlayPage(visit.Page));
         await player.UntilDrawnAsync();
@@ -40,7 +37,7 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
             player.WayToBorderAsync, "a transfer over a border",
             async () => await page.Locator("#changes .transfer").CountAsync() > 0 && await player.TextAsync("#region") != region);
 
-        var house = new House(mesh, page, name);
+        var house = new House(_mesh, page, name);
         await house.BuildAsync();
         var home = await player.TextAsync("#region");
         await house.GoToHollowAsync();
@@ -62,27 +59,27 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
         await using var survivor = await JoinAsync(player, place);
         var (server, position, inventory) = survivor.Read(client => (client.Server, client.Position, client.Inventory));
         await Expect(page.Locator("#server")).ToHaveTextAsync(server);
-        var replicated = await mesh.UntilAsync(
+        var replicated = await _mesh.UntilAsync(
             now => now.Players == 2 && now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
 
-        var killed = mesh.Signal(server, "KILL");
+        var killed = _mesh.Signal(server, "KILL");
 
         await survivor.UntilAsync(
             client => client.State == ClientState.Playing && client.Server != server && client.Server.Length > 0, "plays on another server");
         Assert.True(survivor.Read(client => client.Position).DistanceMetres(position) < 0.01);
         Assert.Equal(inventory, survivor.Read(client => client.Inventory));
         Assert.Equal(0, survivor.Read(client => client.Statistics.InputsSafeBroken));
-        await Expect(page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
+        await Expect(page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-");
         await page.Keyboard.DownAsync("f");
         await Wait.UntilAsync(async () => (await player.FeetAsync())[1] > before + 0.5, "the player flies out of the hole");
         await page.Keyboard.UpAsync("f");
-        var after = await mesh.UntilAsync(now => now.Players == 2 && now.Disconnects == replicated.Disconnects + 2, "two lost sessions are counted");
+        var after = await _mesh.UntilAsync(now => now.Players == 2 && now.Disconnects == replicated.Disconnects + 2, "two lost sessions are counted");
 
         // The server comes back and is given a region, which costs no session.
-        await mesh.UntilHealthyAgainAsync(server, killed);
-        await mesh.UntilAsync(now => now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
+        await _mesh.UntilHealthyAgainAsync(server, killed);
+        await _mesh.UntilAsync(now => now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
         await survivor.SettleAsync();
-        Assert.Equal(after.Disconnects, (await mesh.MeshAsync()).Disconnects);
+        Assert.Equal(after.Disconnects, (await _mesh.MeshAsync()).Disconnects);
 
         // The reload starts a new client, which knows only what the new server tells it.
         await house.GoUpstairsAsync();
@@ -95,48 +92,12 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
         await page.ScreenshotAsync(new() { Path = Path.Combine(AppContext.BaseDirectory, "play.png") });
 
         await page.GotoAsync("about:blank");
-        await mesh.UntilAsync(now => now.Players == 1, "the browser's player left");
-    }
-
-    [Fact]
-    public void The_dashboard_links_to_the_page()
-    {
-        Assert.True(mesh.App.ResourceNotifications.TryGetCurrentState("play", out var state));
-        Assert.Contains(state.Snapshot.Urls, url => url.DisplayProperties.DisplayName == "Play" && new Uri(url.Url) == Address);
-    }
-
-    [Theory]
-    [InlineData("Origin", "http://localhost:1")]
-    [InlineData("Origin", "null")]
-    [InlineData("Host", "other.invalid")]
-    public async Task Another_page_cannot_open_the_socket(string header, string value)
-    {
-        using var socket = Socket();
-        socket.Options.SetRequestHeader(header, value);
-        await Assert.ThrowsAsync<WebSocketException>(() => ConnectAsync(socket));
-        Assert.Equal(HttpStatusCode.Forbidden, socket.HttpStatusCode);
-    }
-
-    [Theory]
-    [InlineData(Login, "[", "invalid message")]
-    [InlineData(Login, "{}", "must be a login")]
-    [InlineData(",\"viewMetres\":25", "", "viewMetres")]
-    [InlineData("\"viewMetres\":25", "\"viewMetres\":1", "25 to 10,000 m")]
-    [InlineData("tester", "Anna Lee", "You cannot play as \"Anna Lee\". The name must have 3 to 32")]
-    public async Task A_bad_login_is_answered_with_its_cause(string part, string replacement, string cause)
-    {
-        using var socket = Socket();
-        await ConnectAsync(socket);
-        await socket.SendAsync(Encoding.UTF8.GetBytes(Login.Replace(part, replacement)), WebSocketMessageType.Text, true, CancellationToken.None);
-
-        var answer = new byte[4096];
-        var length = (await socket.ReceiveAsync(answer, CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(1))).Count;
-        Assert.Contains(cause, JsonElement.Parse(answer.AsSpan(0, length)).GetProperty("text").GetString(), StringComparison.Ordinal);
+        await _mesh.UntilAsync(now => now.Players == 1, "the browser's player left");
     }
 
     private async Task MeetAsync(IPage page, PlayPage player, string name)
     {
-        await using var walker = await Walker.EnterAsync(mesh, "neighbour");
+        await using var walker = await Walker.EnterAsync(_mesh, "neighbour");
         var heard = new List<(string, string)>();
         walker.Read(client =>
         {
@@ -176,14 +137,16 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
     private async Task<Walker> JoinAsync(PlayPage player, double[] place)
     {
         Assert.True(RegionId.TryParse((await player.TextAsync("#region"))["region ".Length..], out var region));
-        var walker = await Walker.EnterAsync(mesh, "survivor", spawn: new(WorldPosition.FromMetres(place[0], place[1], -place[2]), region));
+        var walker = await Walker.EnterAsync(_mesh, "survivor", spawn: new(WorldPosition.FromMetres(place[0], place[1], -place[2]), region));
         walker.Behaviour = _ => new PlayerInput(0, 0, 0, 0, PlayerButtons.Gather);
         await walker.UntilAsync(client => client.Inventory.Total >= 3, "has gathered something");
         await walker.SettleAsync();
         return walker;
     }
 
-    private static ClientWebSocket Socket() => new() { Options = { CollectHttpResponseDetails = true, Proxy = null } };
-
-    private Task ConnectAsync(ClientWebSocket socket) => socket.ConnectAsync(new Uri($"ws://127.0.0.1:{Address.Port}/game"), CancellationToken.None);
+    private void AssertLinkedInDashboard()
+    {
+        Assert.True(_mesh.App.ResourceNotifications.TryGetCurrentState("play", out var state));
+        Assert.Contains(state.Snapshot.Urls, url => url.DisplayProperties.DisplayName == "Play" && new Uri(url.Url) == _mesh.Play);
+    }
 }

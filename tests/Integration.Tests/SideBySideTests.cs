@@ -80,7 +80,7 @@ public sealed class SideBySideTests(Chromium chromium)
         await using var visit = await Visit.OpenAsync(
             await chromium.GetAsync(), new Uri(mesh.App.GetEndpoint("play", "http"), "/?quality=low"),
             new() { ViewportSize = new() { Width = 640, Height = 400 } }, PlayPage.FewFrames);
-        await Expect(visit.Page.Locator("#status")).ToHaveTextAsync("The server is full. You are number 1 in the queue.", new() { Timeout = 120_000 });
+        await Expect(visit.Page.Locator("#status")).ToHaveTextAsync("The server is full. You are number 1 in the queue.");
         first.Read(client =>
         {
             client.Leave();

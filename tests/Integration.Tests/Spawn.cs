@@ -1,4 +1,3 @@
-using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
@@ -33,9 +32,9 @@ internal sealed record Spawn(WorldPosition Place, RegionId Region)
         [.. Enumerable.Range(0, Inventory.ItemCount).SelectMany(item => BitConverter.GetBytes(inventory[item]))];
 
     /// <summary>Writes the player's row for an account that has not played yet. A second call only moves the player.</summary>
-    public async Task SaveAsync(MeshApplication mesh, string name)
+    public async Task SaveAsync(ITestMesh mesh, string name)
     {
-        await using var database = NpgsqlDataSource.Create(mesh.Database ?? (await mesh.App.GetConnectionStringAsync("world"))!);
+        await using var database = await mesh.OpenDatabaseAsync();
         await using var insert = database.CreateCommand("""
             INSERT INTO players (player, epoch, session, x, y, z, region, inventory, technologies, updated_at)
             SELECT player, 1, 0, $1, $2, $3, $4, $5, $6, now() FROM accounts WHERE name = $7

@@ -32,8 +32,6 @@ public sealed partial class TemplateTests : IDisposable
         }
         """;
 
-    private static readonly float LimitMs = (float)Wait.Limit.TotalMilliseconds;
-
     private readonly string _folder = Directory.CreateTempSubdirectory("game template ").FullName;
     private readonly PackageFeed _feed;
     private readonly Chromium _chromium;
@@ -92,7 +90,7 @@ public sealed partial class TemplateTests : IDisposable
         {
             await using var visit =
                 await PlayPage.OpenAsync(new Uri(await UntilPrintedAsync(@"Play +(http\S+)")), browser, "grace", 960, 600);
-            await Expect(visit.Page.Locator("#components")).ToContainTextAsync("heat = 45", new() { Timeout = LimitMs });
+            await Expect(visit.Page.Locator("#components")).ToContainTextAsync("heat = 45");
             var file = Path.Combine(Game, "Rules", "Desert.cs");
             await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace("canyon * 22", "canyon * 23"));
             await UntilPrintedAsync(@"was refused, so the previous one plays on\.\s+The game's planet differs.*--fresh");
@@ -155,7 +153,7 @@ public sealed partial class TemplateTests : IDisposable
 
     private static async Task ShearAsync(IPage page)
     {
-        await Expect(page.Locator("#components")).ToContainTextAsync("Shepherd WoolShorn = 0", new() { Timeout = LimitMs });
+        await Expect(page.Locator("#components")).ToContainTextAsync("Shepherd WoolShorn = 0");
         await page.Keyboard.PressAsync("t");
         await Wait.UntilAsync(
             async () =>
@@ -191,7 +189,7 @@ public sealed partial class TemplateTests : IDisposable
     private async Task UseRulesAsync(IPage page, int shopPort)
     {
         await UntilPrintedAsync("The world runs the new build");
-        await Expect(Perform(page, "Shout")).ToBeVisibleAsync(new() { Timeout = LimitMs });
+        await Expect(Perform(page, "Shout")).ToBeVisibleAsync();
         await Expect(page.Locator("#components")).ToContainTextAsync(new Regex("Cold Degrees = [1-9]"));
         using var http = new HttpClient();
         Assert.Equal("Created", await http.GetStringAsync($"http://localhost:{shopPort}/buy"));
@@ -215,7 +213,7 @@ public sealed partial class TemplateTests : IDisposable
     /// <summary>Waits for a pattern in the AppHost's terminal, and returns its first group.</summary>
     private async Task<string> UntilPrintedAsync([StringSyntax(StringSyntaxAttribute.Regex)] string pattern)
     {
-        await Wait.UntilAsync(() => _mesh.HasExited || Regex.IsMatch(_mesh.Output, pattern), $"'{pattern}'", TimeSpan.FromMinutes(4));
+        await Wait.UntilAsync(() => _mesh.HasExited || Regex.IsMatch(_mesh.Output, pattern), $"'{pattern}'", extra: TimeSpan.FromMinutes(1));
         Assert.False(_mesh.HasExited, _mesh.Output);
         return Regex.Match(_mesh.Output, pattern).Groups[1].Value;
     }

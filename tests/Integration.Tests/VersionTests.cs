@@ -20,7 +20,7 @@ public sealed class VersionTests
         var assembly = SourceRoot.Find(program, "bin", framework.Parent!.Name, framework.Name, $"{program}.dll");
 
         await using var process = ChildProcess.Start(Path.GetTempPath(), ["dotnet", assembly, "--version"]);
-        await process.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await process.WaitForExitAsync(Wait.Limit);
 
         Assert.Equal((0, Version), (process.ExitCode, process.Output.Trim()));
     }

@@ -12,14 +12,14 @@ internal sealed class Walker : IAsyncDisposable
     /// <summary>With which all log in.</summary>
     public const string Password = "correct horse battery";
 
-    private readonly MeshApplication _mesh;
+    private readonly ITestMesh _mesh;
     private readonly GatewayClient _gateway;
     private readonly Thread _thread;
     private readonly Lock _lock = new();
     private readonly Dictionary<uint, ActionResult> _answers = [];
     private volatile bool _stopping;
 
-    private Walker(MeshApplication mesh, GatewayClient gateway, PlayerLogin login, GameClientOptions options)
+    private Walker(ITestMesh mesh, GatewayClient gateway, PlayerLogin login, GameClientOptions options)
     {
         _mesh = mesh;
         _gateway = gateway;
@@ -37,7 +37,7 @@ internal sealed class Walker : IAsyncDisposable
     public volatile Func<GameClient, PlayerInput>? Behaviour;
 
     public static async Task<Walker> EnterAsync(
-        MeshApplication mesh, string name, bool relay = false, GameTransport transport = GameTransport.Native, Spawn? spawn = null,
+        ITestMesh mesh, string name, bool relay = false, GameTransport transport = GameTransport.Native, Spawn? spawn = null,
         GameDefinition? game = null)
     {
         var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
@@ -72,16 +72,16 @@ internal sealed class Walker : IAsyncDisposable
     }
 
     /// <summary>Waits for a condition. A time-out says how the player and the mesh were by then.</summary>
-    public async Task UntilAsync(Func<GameClient, bool> condition, string what, int seconds = 180)
+    public async Task UntilAsync(Func<GameClient, bool> condition, string what)
     {
         try
         {
-            await Wait.UntilAsync(() => Read(condition), $"{Client.Name} {what}", TimeSpan.FromSeconds(seconds));
+            await Wait.UntilAsync(() => Read(condition), $"{Client.Name} {what}");
         }
         catch (TimeoutException timeout)
         {
             var player = Read(client => $"{client.State} {client.Problem} on {client.Server} at {client.Position}, {client.Statistics}");
-            throw new TimeoutException($"{timeout.Message}\nPlayer: {player}\nMesh: {await DescribeMeshAsync()}", timeout);
+            throw new TimeoutException($"{timeout.Message}\nPlayer: {player}\nMesh: {await DescribeMeshAsync()}\n{await _mesh.DiagnoseAsync()}", timeout);
         }
     }
 

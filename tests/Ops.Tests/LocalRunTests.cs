@@ -50,7 +50,7 @@ public sealed class LocalRunTests : IDisposable
         await using var ops = ChildProcess.Start(
             _home, ["sh", "-c", "exec \"$@\" 2> errors", "sh", "dotnet", typeof(LocalRun).Assembly.Location, .. args],
             new Dictionary<string, string> { ["XDG_DATA_HOME"] = _home, ["PLANETARY_DATA"] = "" });
-        await ops.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await ops.WaitForExitAsync(Wait.Limit);
         return new OpsRun(ops.ExitCode, ops.Output, await File.ReadAllTextAsync(Path.Combine(_home, "errors")));
     }
 }

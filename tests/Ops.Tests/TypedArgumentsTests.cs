@@ -136,7 +136,7 @@ public sealed class TypedArgumentsTests(BackedUpWorld world) : IClassFixture<Bac
         await using var ops = ChildProcess.Start(
             Directory.CreateDirectory(Path.Combine(checkout, "docs")).FullName, ["dotnet", typeof(LocalRun).Assembly.Location, "bans"],
             new Dictionary<string, string> { ["HTTP_PROXY"] = proxy.Address, ["http_proxy"] = proxy.Address, ["NO_PROXY"] = "", ["no_proxy"] = "" });
-        await ops.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await ops.WaitForExitAsync(Wait.Limit);
 
         Assert.Matches(@"Ben .* permanently .* \[red\]stones", ops.Output);
         Assert.Contains($"Bearer {ApiKey.OfLocalRun("the mesh secret").Text}", gateway.Asked, StringComparison.Ordinal);

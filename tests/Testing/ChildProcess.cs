@@ -11,8 +11,8 @@ public sealed class ChildProcess : IAsyncDisposable
     private const int LinesMax = 1000;
 
     // SIGCONT and SIGSTOP on Linux. The enum has no name for the second.
-    private const PosixSignal Continue = (PosixSignal)18;
-    private const PosixSignal Halt = (PosixSignal)19;
+    public const PosixSignal Continue = (PosixSignal)18;
+    public const PosixSignal Halt = (PosixSignal)19;
 
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
     private readonly Process _process;

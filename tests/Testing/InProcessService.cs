@@ -58,12 +58,21 @@ internal sealed class InProcessService : IAsyncDisposable
         });
     }
 
+    /// <summary>Stops it as SIGTERM does.</summary>
+    public Task StopAsync()
+    {
+        _app.Lifetime.StopApplication();
+        return _running;
+    }
+
+    /// <summary>Closes its sockets and files without stopping it first, as the end of a process does.</summary>
+    public ValueTask AbandonAsync() => _app.DisposeAsync();
+
     /// <summary>Aborts its connections, then stops it.</summary>
     public async ValueTask DisposeAsync()
     {
         await _app.Services.GetRequiredService<IServer>().StopAsync(new CancellationToken(canceled: true));
-        _app.Lifetime.StopApplication();
-        await _running;
+        await StopAsync();
         await _app.DisposeAsync();
     }
 

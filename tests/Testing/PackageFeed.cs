@@ -9,9 +9,6 @@ public sealed class PackageFeed(string folder) : IDisposable
     /// <summary>Where the packages are.</summary>
     public string Folder => folder;
 
-    /// <summary>The checkout whose packages these are.</summary>
-    public string Checkout { get; init; } = SourceRoot.Find();
-
     /// <summary>The version of all packages.</summary>
     public string Version { get; } = Path.GetFileName(SharedFolder) ?? $"0.0.0-test.{DateTime.UtcNow.Ticks}";
 
@@ -21,9 +18,9 @@ public sealed class PackageFeed(string folder) : IDisposable
         if (SharedFolder is null)
         {
             // Restored separately, so that the temporary version stays out of the projects' restore output.
-            await Dotnet.RunAsync(Checkout, "restore", "deploy/Packages.slnf");
+            await Dotnet.RunAsync(SourceRoot.Find(), "restore", "deploy/Packages.slnf");
             await Dotnet.RunAsync(
-                Checkout, "pack", "deploy/Packages.slnf", $"-p:PackageOutputPath={folder}", $"-p:PackageVersion={Version}",
+                SourceRoot.Find(), "pack", "deploy/Packages.slnf", $"-p:PackageOutputPath={folder}", $"-p:PackageVersion={Version}",
                 "-c", Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release"), "--no-restore");
             return;
         }

@@ -8,14 +8,17 @@ public static class Wait
     /// <summary>Ends a test that hangs. It is far above what a slow or busy machine needs.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    /// <summary>Waits until the condition holds, or throws <see cref="TimeoutException"/>: by default after <see cref="Limit"/>.</summary>
-    public static Task UntilAsync(Func<bool> condition, string what, TimeSpan? timeout = null) =>
-        UntilAsync(() => Task.FromResult(condition()), what, timeout);
+    /// <summary>Waits until the condition holds, or throws <see cref="TimeoutException"/> after <see cref="Limit"/>.</summary>
+    /// <param name="condition">It is asked again and again.</param>
+    /// <param name="what">For the exception's message.</param>
+    /// <param name="extra">For what takes minutes on any machine. No test can choose a shorter limit.</param>
+    public static Task UntilAsync(Func<bool> condition, string what, TimeSpan extra = default) =>
+        UntilAsync(() => Task.FromResult(condition()), what, extra);
 
     /// <summary>The same for a condition that takes a moment to find out.</summary>
-    public static async Task UntilAsync(Func<Task<bool>> condition, string what, TimeSpan? timeout = null)
+    public static async Task UntilAsync(Func<Task<bool>> condition, string what, TimeSpan extra = default)
     {
-        var patience = timeout ?? Limit;
+        var patience = Limit + extra;
         var since = Stopwatch.StartNew();
         while (!await condition())
         {

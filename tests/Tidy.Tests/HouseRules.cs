@@ -47,6 +47,9 @@ public class HouseRules
     public void Every_flush_to_disk_is_checked() => AssertKept(CodeRules.UncheckedFlushes);
 
     [Fact]
+    public void No_test_has_a_time_limit_of_its_own() => AssertKept(CodeRules.TimeLimitsInTests);
+
+    [Fact]
     public void Folders_form_no_cycle() => AssertKept(LayerRules.FolderCycles);
 
     [Fact]

@@ -23,6 +23,12 @@ public class RulesTests
         ("tests/Any.Tests/Any.Tests.csproj", "<Project><ProjectReference Include=\"../../Gateway/Gateway.csproj\" /></Project>"));
 
     [Fact]
+    public void A_time_limit_in_a_test_is_found() => AssertFound(
+        CodeRules.TimeLimitsInTests, "tests/A.Tests/A.cs:2: A test's only time limit is Wait.Limit.",
+        ("tests/A.Tests/A.cs", "await a.WaitAsync(Wait.Limit);\nawait a.WaitAsync(TimeSpan.FromSeconds(5));"),
+        ("A/A.cs", "await a.WaitAsync(TimeSpan.FromSeconds(5));"));
+
+    [Fact]
     public void An_unsorted_using_directive_is_found() => AssertFound(
         CodeRules.UsingOrder, "A.cs:3: The using directive is out of order.", ("A.cs", "using System.IO;\nusing B;\nusing a.C;\nusing static A;"));
 

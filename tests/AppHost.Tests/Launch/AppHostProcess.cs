@@ -7,8 +7,6 @@ namespace PlanetarySurvival.AppHost.Tests.Launch;
 /// <summary>The AppHost as a user starts it, on a machine whose search path has only what a test puts there.</summary>
 internal sealed class AppHostProcess : IAsyncDisposable
 {
-    public static readonly TimeSpan Patience = Wait.Limit;
-
     private readonly List<ChildProcess> _started = [];
 
     public AppHostProcess()
@@ -47,7 +45,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
     public async Task<(int ExitCode, string Output)> RunAsync(params string[] arguments)
     {
         var process = Start(arguments);
-        await process.WaitForExitAsync(Patience);
+        await process.WaitForExitAsync(Wait.Limit);
         return (process.ExitCode, process.Output);
     }
 
@@ -57,7 +55,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
 
     public Task UntilAsync(Func<bool> condition, string what) => Wait.UntilAsync(
         () => condition() || (_started[^1].HasExited ? throw new InvalidOperationException($"The AppHost has ended:\n{_started[^1].Output}") : false),
-        what, Patience);
+        what);
 
     /// <summary>The processes of its starts. The orchestrator detaches them, so they are found by their search path or their folder.</summary>
     public List<string> Processes() => [.. Directory.GetDirectories("/proc").Where(IsOurs).Select(process => Path.GetFileName(process))];
@@ -68,7 +66,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
     {
         foreach (var process in _started)
             await process.DisposeAsync();
-        await Wait.UntilAsync(() => Processes().Count == 0, "no process is left", Patience);
+        await Wait.UntilAsync(() => Processes().Count == 0, "no process is left");
         Directory.Delete(Folder, recursive: true);
     }
 

@@ -28,8 +28,8 @@ public sealed class AppHostTests
             await using var application = await builder.BuildAsync();
 
             await application.StartAsync();
-            await application.ResourceNotifications.WaitForResourceHealthyAsync("world").WaitAsync(AppHostProcess.Patience);
-            await application.ResourceNotifications.WaitForResourceHealthyAsync("cache").WaitAsync(AppHostProcess.Patience);
+            await application.ResourceNotifications.WaitForResourceHealthyAsync("world").WaitAsync(Wait.Limit);
+            await application.ResourceNotifications.WaitForResourceHealthyAsync("cache").WaitAsync(Wait.Limit);
 
             Assert.Contains("Database=world", await application.GetConnectionStringAsync("world"), StringComparison.Ordinal);
         }

@@ -68,7 +68,7 @@ public sealed class CommandLineTests : IAsyncDisposable
         if (started is not null)
             await _appHost.UntilLoggedAsync(started, "Starting process");
 
-        await process.TerminateAsync(AppHostProcess.Patience);
+        await process.TerminateAsync(Wait.Limit);
 
         Assert.True(process.ExitCode == 0, process.Output);
         AssertQuiet(process.Output);
@@ -89,7 +89,7 @@ public sealed class CommandLineTests : IAsyncDisposable
         var process = _appHost.Start("--servers", "1", "--bots", "0");
         await _appHost.UntilAsync(() => process.Output.Contains("postgres.new' already exists"), "the database's failure is explained");
         await _appHost.UntilAsync(() => process.Output.Contains("redis-server: "), "the cache's failure is explained");
-        await process.TerminateAsync(AppHostProcess.Patience);
+        await process.TerminateAsync(Wait.Limit);
 
         Assert.Contains("postgres could not be started", process.Output);
         Assert.Contains("redis keeps crashing", process.Output);
@@ -112,7 +112,7 @@ public sealed class CommandLineTests : IAsyncDisposable
         using (var process = Process.GetProcessById(_appHost.Id))
             process.Kill();
 
-        await Wait.UntilAsync(() => _appHost.Processes().Count == 0, "all processes are gone", AppHostProcess.Patience);
+        await Wait.UntilAsync(() => _appHost.Processes().Count == 0, "all processes are gone");
     }
 
     private static void AssertQuiet(string output) => Assert.DoesNotMatch("   at |fail:|crit:|warn:", output);

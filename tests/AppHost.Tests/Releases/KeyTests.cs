@@ -238,11 +238,11 @@ public sealed class KeyTests(HelmCluster cluster)
             {
                 await using var sql = ChildProcess.Start(
                     folder, ["cockroach", "sql", "--certs-dir=.", $"--host={address}", "-e", "SELECT 1"]);
-                await sql.WaitForExitAsync(TimeSpan.FromMinutes(1));
+                await sql.WaitForExitAsync(Wait.Limit);
                 Assert.False(node.HasExited, node.Output);
                 return sql.ExitCode == 0;
             },
-            "root has logged in", TimeSpan.FromMinutes(1));
+            "root has logged in", Wait.Limit);
         await node.KillAsync();
     }
 

@@ -1,7 +1,6 @@
 using k8s;
 using k8s.Models;
 using PlanetarySurvival.AppHost.Tests.Cluster;
-using PlanetarySurvival.AppHost.Tests.Launch;
 using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
 
@@ -182,7 +181,7 @@ internal sealed class Release(HelmCluster cluster, string helm, int version, str
                 "kubectl", "-n", name, "patch", "secret", "mesh-secrets", "--patch={\"data\":null}", "--field-manager=helm",
                 "--dry-run=server",
             ]);
-            await change.WaitForExitAsync(AppHostProcess.Patience);
+            await change.WaitForExitAsync(Wait.Limit);
             return change.Output.Contains("Helm may not replace keys", StringComparison.Ordinal);
         },
         "the keys are guarded");
@@ -205,7 +204,7 @@ internal sealed class Release(HelmCluster cluster, string helm, int version, str
     private async Task<string> RunAsync(int exitCode, string[] command)
     {
         await using var process = Start(command);
-        var exit = process.WaitForExitAsync(AppHostProcess.Patience);
+        var exit = process.WaitForExitAsync(Wait.Limit);
         Backup = null;
         while (await Task.WhenAny(exit, Task.Delay(TimeSpan.FromMilliseconds(200))) != exit)
             Backup ??= await cluster.CompleteBackupAsync(name);

@@ -70,7 +70,7 @@ public sealed class SampleTests : IDisposable
         try
         {
             await using var sample = ChildProcess.Start(_game, ["dotnet", "Walk.dll", gateway.Address.AbsoluteUri]);
-            await Wait.UntilAsync(() => sample.HasExited, $"the sample ends", TimeSpan.FromSeconds(60));
+            await Wait.UntilAsync(() => sample.HasExited, $"the sample ends");
 
             Assert.True(sample.ExitCode == 0, sample.Output);
             Assert.Contains("Playing.", sample.Output, StringComparison.Ordinal);

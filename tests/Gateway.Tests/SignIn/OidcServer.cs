@@ -28,7 +28,7 @@ internal sealed class OidcServer : IAsyncDisposable
         await Installed.Value;
         Key = new RsaSecurityKey(RSA.Create()) { KeyId = $"{Guid.NewGuid()}" };
         var process = _process = ChildProcess.Start(Folder, ["node", "provider.mjs", $"{_port}", Key.KeyId, Key.Rsa.ExportPkcs8PrivateKeyPem()]);
-        await Wait.UntilAsync(() => process.HasExited || process.Output.Contains("Listening."), "the provider listens", TimeSpan.FromMinutes(1));
+        await Wait.UntilAsync(() => process.HasExited || process.Output.Contains("Listening."), "the provider listens");
         Assert.False(process.HasExited, process.Output);
     }
 

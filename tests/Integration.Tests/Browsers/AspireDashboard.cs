@@ -52,7 +52,7 @@ internal sealed class AspireDashboard : IDisposable
                     !names.Except(trace.Select(span => span.Name)).Any() && trace.DistinctBy(span => span.Program).Count() > 1)?.Key;
                 return id is not null;
             },
-            $"a trace with {string.Join(", ", names)}", TimeSpan.FromMinutes(1));
+            $"a trace with {string.Join(", ", names)}");
         return id!;
     }
 

@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Integration.Tests.Browsers;
 /// <summary>Builds two storeys in the browser, on a real mesh. Places are metres right, up and forward from the first foundation.</summary>
 internal sealed class House(MeshApplication mesh, IPage page, string name)
 {
-    /// <summary>Level ground without trees, which is safe from crawlers and which no other test walks over.</summary>
+    /// <summary>Level ground without trees, which is safe from crawlers.</summary>
     private const double SiteX = 54, SiteZ = -90;
 
     private static readonly (string Kind, int X, int Z)[] Sides =

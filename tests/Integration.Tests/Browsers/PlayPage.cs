@@ -37,11 +37,9 @@ internal sealed class PlayPage(IPage page)
         const centre = shared.centre.value, feet = horizon.position.clone().sub(centre);
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
-
     /// <summary>Opens the page as a player whose account has <see cref="Walker.Password"/>.</summary>
-    public static Task<Visit> OpenAsync(MeshApplication mesh, IBrowser browser, string name, int width, int height) =>
-        OpenAsync(mesh.App.GetEndpoint("play", "http"), browser, name, width, height);
+    public static Task<Visit> OpenAsync(ITestMesh mesh, IBrowser browser, string name, int width, int height) =>
+        OpenAsync(mesh.Play, browser, name, width, height);
 
     public static Task<Visit> OpenAsync(Uri address, IBrowser browser, string name, int width, int height, string script = "")
     {
@@ -58,7 +56,7 @@ internal sealed class PlayPage(IPage page)
     public ILocator Button(string panel, string row, string label) =>
         page.Locator($"{panel} p", new() { HasText = row }).GetByRole(AriaRole.Button, new() { Name = label, Exact = true });
 
-    public Task UntilDrawnAsync() => Expect(page.Locator("#view")).ToHaveAttributeAsync("aria-busy", "false", new() { Timeout = 120_000 });
+    public Task UntilDrawnAsync() => Expect(page.Locator("#view")).ToHaveAttributeAsync("aria-busy", "false");
 
     public Task<double[]> FeetAsync() => ReadAsync<double[]>("feet.toArray()");
 
@@ -141,7 +139,7 @@ internal sealed class PlayPage(IPage page)
                 await HoldAsync([.. keys.Where((_, i) => parts[i] > 0.38)]);
                 return await condition();
             },
-            what, Patience);
+            what);
         await HoldAsync([]);
 
         async Task HoldAsync(string[] keys)
@@ -176,7 +174,7 @@ internal sealed class PlayPage(IPage page)
                 (place, frames) = (now, before.Length > 0 && before.Zip(now).All(pair => Math.Abs(pair.First - pair.Second) < 0.002) ? frames + 1 : 0);
                 return frames >= 5;
             },
-            "the player stands still", Patience);
+            "the player stands still");
         await UntilDrawnAsync();
         return place;
     }

@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using Microsoft.Playwright;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Browsers;
 
 /// <summary>A page in a browser that remembers nothing else. At its end nothing may have gone wrong in it.</summary>
 public sealed class Visit : IAsyncDisposable
 {
-    private static readonly float PatienceMs = 30_000;
+    private static readonly float PatienceMs = (float)Wait.Limit.TotalMilliseconds;
 
     private readonly IBrowserContext _context;
     private readonly ConcurrentQueue<string> _problems = new();

@@ -70,7 +70,7 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
         await _mesh.InitializeAsync();
         _node = new LocalNode(_plane.Client, _mesh);
         await UntilReadyAsync(3);
-        await _mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("gateway").WaitAsync(TimeSpan.FromMinutes(1));
+        await _mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("gateway").WaitAsync(Wait.Limit);
         for (var i = 0; i < Players; i++)
         {
             _walkers.Add(await Walker.EnterAsync(_mesh, $"walker-{i}", relay: true));
@@ -128,7 +128,7 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
                 await Task.Delay(TimeSpan.FromSeconds(3));
                 return (await _mesh.UntilAsync(map => map.Leader is not null, "a leader")).Revision == before.Revision;
             },
-            "rebalancing has ended", TimeSpan.FromMinutes(1));
+            "rebalancing has ended");
 
         var pod = _walkers[0].Read(client => client.Server);
         _node.Lost.Add(pod);

@@ -6,16 +6,11 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
 
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
+[Collection("whole mesh")]
 [Trait("Tier", "2")]
-public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output) : Phase
+public sealed class CrashTests(ITestOutputHelper output)
 {
     private const int Bots = 18;
-
-    protected override MeshApplication Application => mesh;
-
-    protected override bool NeedsDefaultLease => true;
 
     [Fact]
     public async Task Nothing_acknowledged_is_lost_or_doubled_while_processes_are_killed_or_paused()
@@ -27,7 +22,10 @@ public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output) :
             : Soak.Or(1, Random.Shared.Next(1, 100_000));
         output.WriteLine($"PLANETARY_CRASH_SEED={seed} repeats these faults.");
 
-        await EquipEngineersAsync();
+        // The default lease, because a longer one would make the faults easier to survive.
+        await using var mesh = new MeshApplication { Lease = null, HasPlay = false };
+        await mesh.InitializeAsync();
+        await EquipEngineersAsync(mesh);
 
         // Only here do bots log out and in: the benchmarks measure pauses, which a logout would hide.
         var turns = Soak.IsOn ? Turn.AtRandom(rounds: 4, seed) : Turn.Short(seed);
@@ -36,10 +34,11 @@ public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output) :
         Assert.True(run.Promises.Print(output.WriteLine), "A promise was broken; the output has the counts.");
         Assert.True(run.Promises.Report.Relogs > 0, "No bot logged out.");
         Assert.True(run.FalseAlarms == 0, "A healthy server was failed over; the output names it.");
+        await Wait.UntilAsync(() => ClusterFlows.AreEstablished(mesh), "the programs are connected");
     }
 
     // Digging for their ore would take most of a short run, and no machine would work during the faults.
-    private async Task EquipEngineersAsync()
+    private static async Task EquipEngineersAsync(MeshApplication mesh)
     {
         using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         var behaviours = BehaviourMix.Parse(FaultInjector.Behaviours).Deal(Bots);

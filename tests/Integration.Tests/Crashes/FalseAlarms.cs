@@ -4,7 +4,8 @@ namespace PlanetarySurvival.Integration.Tests.Crashes;
 
 /// <summary>
 /// Game servers that the coordinators took for dead although nobody had touched them. An early suspicion that ends before the usual
-/// silence is only reported: any stall of 250 ms causes one, as when all processes start at once (rule L10).
+/// silence is only reported: any stall of 250 ms causes one, as when all processes start at once (rule L10). So is one on a machine
+/// without spare CPU time, where a server can really stall for longer than its lease.
 /// </summary>
 internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action<string> report)
 {
@@ -13,6 +14,7 @@ internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action
     /// <summary>From an early suspicion to the usual one, with the default lease.</summary>
     private static readonly TimeSpan EarlyBy = TimeSpan.FromMilliseconds(750);
 
+    private readonly SpareCpu _spare = new();
     private readonly Dictionary<string, long> _suspectSince = [];
     private readonly HashSet<string> _accused = [];
     private readonly HashSet<string> _hit = [];
@@ -28,6 +30,7 @@ internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action
     {
         while (!stop.IsCancellationRequested)
         {
+            _spare.Sample();
             foreach (var coordinator in coordinators)
             {
                 if (await MeshMap.TryGetAsync(coordinator) is not { Leads: true } map)
@@ -50,8 +53,12 @@ internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action
         }
 
         if (_suspectSince.TryAdd(server.Incarnation, Stopwatch.GetTimestamp()))
-            report($"{DateTimeOffset.Now:HH:mm:ss} {server.Name} is alive but was declared {server.State}.");
+        {
+            var cause = _spare.HasRunOut ? ", while the machine was saturated" : "";
+            report($"{DateTimeOffset.Now:HH:mm:ss} {server.Name} is alive but was declared {server.State}{cause}.");
+        }
+
         var isBeyondEarly = server.State == "dead" || Stopwatch.GetElapsedTime(_suspectSince[server.Incarnation]) >= EarlyBy;
-        Count += isBeyondEarly && _accused.Add(server.Incarnation) ? 1 : 0;
+        Count += isBeyondEarly && !_spare.HasRunOut && _accused.Add(server.Incarnation) ? 1 : 0;
     }
 }

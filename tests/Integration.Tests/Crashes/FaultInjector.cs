@@ -16,7 +16,6 @@ internal sealed class FaultInjector(Action<string> report)
     private const string Database = "postgres";
     private const string Cache = "redis";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan StoppedFor = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Outage = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan CalmRound = TimeSpan.FromMinutes(1);
@@ -39,7 +38,7 @@ internal sealed class FaultInjector(Action<string> report)
         report($"If this run fails, its world and logs stay in {mesh.Folder}.");
         using var crowd = mesh.Begin(bots, Network, more: ["--loss", "2", "--behaviours", Behaviours, .. botOptions]);
         var coordinators = MeshMap.Coordinators(mesh.App, Coordinators);
-        await mesh.UntilPlayingAsync(bots, TimeSpan.FromSeconds(60 + 2 * bots));
+        await mesh.UntilPlayingAsync(bots, Wait.Limit);
         await using (var early = await mesh.OpenDatabaseAsync())
             await PassedFences.WatchAsync(early);
 
@@ -48,21 +47,21 @@ internal sealed class FaultInjector(Action<string> report)
         var watching = alarms.WatchAsync(stop.Token);
         foreach (var turn in turns)
         {
-            await MeshMap.UntilAsync(coordinators, map => map.IsSettled && map.ReadyServers == mesh.Servers, Patience);
+            await MeshMap.UntilAsync(coordinators, map => map.IsSettled && map.ReadyServers == mesh.Servers, Wait.Limit);
             await Task.WhenAll(UntilTransfersAsync(mesh, turn.Transfers), Task.Delay(turn.Calm));
-            var map = await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
+            var map = await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Wait.Limit);
             hits.Add(await HitAsync(mesh, turn.Trial, map, coordinators, turn.Choice, alarms));
             report(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{hits.Count}/{turns.Count} {turn.Trial.Name}: {hits[^1].Target}, others act after {hits[^1].Milliseconds:0} ms"));
         }
 
-        await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
-        var areBack = await mesh.UntilPlayingAsync(bots, Patience);
+        await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Wait.Limit);
+        var areBack = await mesh.UntilPlayingAsync(bots, Wait.Limit);
         await Task.WhenAll(UntilTransfersAsync(mesh, Turn.TransfersMax), Task.Delay(turns[^1].Calm));
         await stop.CancelAsync();
         await watching;
-        var promises = await Promises.CollectAsync(mesh, crowd, areBack, Patience);
+        var promises = await Promises.CollectAsync(mesh, crowd, areBack, Wait.Limit);
         mesh.KeepsFolder = !promises.AreKept || alarms.Count > 0;
         return new Run(hits, promises, alarms.Count);
     }
@@ -109,7 +108,7 @@ internal sealed class FaultInjector(Action<string> report)
         else
         {
             // The next hit may be for the same one.
-            await Task.WhenAll(targets.Zip(processes, (target, process) => mesh.UntilReplacedAsync(target, process, Patience)));
+            await Task.WhenAll(targets.Zip(processes, (target, process) => mesh.UntilReplacedAsync(target, process, Wait.Limit)));
         }
 
         return new Hit(trial, string.Join(", ", targets) + (journals.Length > 0 ? $" ({journals.Length} torn)" : ""), at, milliseconds);
@@ -126,7 +125,7 @@ internal sealed class FaultInjector(Action<string> report)
         report(string.Create(CultureInfo.InvariantCulture, $"a game server took {memory / servers.Length:0} MB more while the database hung"));
 
         var since = Stopwatch.StartNew();
-        await mesh.UntilSavedAsync(Patience);
+        await mesh.UntilSavedAsync(Wait.Limit);
         return since.Elapsed.TotalMilliseconds;
     }
 
@@ -164,15 +163,15 @@ internal sealed class FaultInjector(Action<string> report)
     {
         if (target == Target.Nobody)
             await RestAsync(mesh, [.. before.Servers.Select(server => server.Name)]);
-        await Task.WhenAll(hit.Where(name => name is Database or Cache).Select(name => mesh.UntilBackAsync(name, Patience)));
+        await Task.WhenAll(hit.Where(name => name is Database or Cache).Select(name => mesh.UntilBackAsync(name, Wait.Limit)));
         if (target == Target.Leader)
-            await MeshMap.UntilAsync(coordinators, map => map.Term > before.Term, Patience);
+            await MeshMap.UntilAsync(coordinators, map => map.Term > before.Term, Wait.Limit);
 
         // Divided or united meanwhile counts as well: each has a higher epoch then.
         var epochs = before.Regions.Where(region => hit.Contains(region.Owner)).ToDictionary(region => region.Id, region => region.Epoch);
         if (epochs.Count > 0)
             await MeshMap.UntilAsync(coordinators, map => map.Regions.Where(region => epochs.ContainsKey(region.Id))
-                .All(region => region.Open && region.Epoch > epochs[region.Id]), Patience);
+                .All(region => region.Open && region.Epoch > epochs[region.Id]), Wait.Limit);
     }
 
     // What the servers cost is told by their own processor time, which other work on the machine hardly changes.

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -17,10 +18,10 @@ public class RunningMesh : IAsyncDisposable
     private DistributedApplication? _app;
     private int _crowds;
 
-    public DistributedApplication App => SystemPart.OnLinux(_app) ?? throw new InvalidOperationException("The application has not started.");
+    public DistributedApplication App => _app ?? throw new InvalidOperationException("The application has not started.");
 
     /// <summary>The folder with its world and its logs.</summary>
-    public string Folder { get => SystemPart.OnLinux(field); } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
+    public string Folder { get; } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
 
     /// <summary>Whether the folder outlives the application, for diagnosing a failure.</summary>
     public bool KeepsFolder { get; set; }
@@ -200,18 +201,23 @@ public class RunningMesh : IAsyncDisposable
     /// <summary>Sends a signal to a process.</summary>
     public static void Signal(int process, string signal)
     {
-        using var kill = Process.Start("kill", ["-s", signal, Text(process)]);
-        kill.WaitForExit();
-        if (kill.ExitCode != 0)
+        using var target = Process.GetProcessById(process);
+        var number = signal switch
+        {
+            "KILL" when !OperatingSystem.IsWindows() => PosixSignal.SIGKILL,
+            "TERM" => PosixSignal.SIGTERM,
+            "HUP" => PosixSignal.SIGHUP,
+            "STOP" => ChildProcess.Halt,
+            "CONT" => ChildProcess.Continue,
+            _ => throw new ArgumentOutOfRangeException(nameof(signal), signal, "Tests send no such signal."),
+        };
+        if (!target.Signal(number))
             throw new InvalidOperationException($"Process {process} did not take the signal {signal}.");
     }
 
     public async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        if (!SystemPart.IsLinux)
-            return;
-
         await StopAsync();
         try
         {

@@ -143,8 +143,7 @@ public sealed class HealingTests : IAsyncDisposable
             await _builds.ChooseAsync(server, isBad);
             await Wait.UntilAsync(() => _mesh.Processes.ContainsKey(server), $"{server} has a process");
             var process = _mesh.Processes[server];
-            await using (var stop = ChildProcess.Start("/", ["kill", $"{process}"]))
-                await stop.WaitForExitAsync(Wait.Limit);
+            RunningMesh.Signal(process, "TERM");
             await _mesh.UntilReplacedAsync(server, process, Wait.Limit);
         }
     }
@@ -158,5 +157,5 @@ public sealed class HealingTests : IAsyncDisposable
     private bool HasPlayers(string server) => _players.Exists(player => player.Read(client => client.Server) == server);
 
     private Task UntilLoggedAsync(string text) =>
-        Wait.UntilAsync(() => _mesh.LoggedLines("mesh-coordinator").Any(line => line.Contains(text)), text, TimeSpan.FromMinutes(5));
+        Wait.UntilAsync(() => _mesh.LoggedLines("mesh-coordinator").Any(line => line.Contains(text)), text, extra: TimeSpan.FromMinutes(2));
 }

@@ -7,11 +7,10 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.Integration.Tests.Disasters;
 
 /// <summary>All programs die and lose their disks, and no standby takes over. Only the database and the secrets remain.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
+[Collection("whole mesh")]
 [Trait("Tier", "2")]
 [Trait("Run", "Soak")]
-public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
+public sealed class LostCloudRegionTests : IAsyncDisposable
 {
     private const string Emigrant = "emigrant";
 
@@ -24,52 +23,56 @@ public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
         ["west"] = Spawn.Below(-5600, -700, 5600),
     };
 
-    protected override MeshApplication Application => mesh;
+    private readonly MeshApplication _mesh = new() { HasPlay = false };
+
+    public ValueTask DisposeAsync() => _mesh.DisposeAsync();
 
     [Fact]
     public async Task The_world_stays_closed_until_a_forfeit_and_then_players_all_over_the_planet_have_what_their_checkpoints_hold()
     {
-        var programs = mesh.Members;
+        await _mesh.InitializeAsync();
+        await _mesh.UntilSettledAsync();
+        var programs = _mesh.Members;
         var carried = await PlayAndKillAsync(programs);
         Assert.True(carried[Emigrant].Total >= 2);
 
         // The worst order: one server gets every region and can open none.
-        await mesh.RestartAsync(lostDisks: programs, firstServer: "game-server-2");
-        await mesh.UntilAsync(
+        await _mesh.RestartAsync(lostDisks: programs, firstServer: "game-server-2");
+        await _mesh.UntilAsync(
             now => now.Regions.All(region => region.Open || region.Closed is not null) &&
                 now.Regions.Any(region => region.Closed?.Reason == "journal_damaged"),
             "all regions have owners, and one says that its journal is lost");
 
         await ForfeitOneAsync(Players[Emigrant].Region.ToString());
-        var output = await mesh.OpsAsync("forfeit", "--all", "--by", "ada");
+        var output = await _mesh.OpsAsync("forfeit", "--all", "--by", "ada");
 
         Assert.All(Players.Where(one => one.Key != Emigrant), one => Assert.Contains($"for region {one.Value.Region}.", output));
-        await mesh.UntilAsync(
+        await _mesh.UntilAsync(
             now => now.Regions.All(region => region.Open) && now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == 3,
             "all regions are open, on three servers");
         await Task.WhenAll(Players.Keys.Select(async name =>
         {
-            await using var again = await Walker.EnterAsync(mesh, name);
+            await using var again = await Walker.EnterAsync(_mesh, name);
             Assert.Equal(carried[name], again.Read(client => client.Inventory));
         }));
-        await using var database = await mesh.OpenDatabaseAsync();
+        await using var database = await _mesh.OpenDatabaseAsync();
         Assert.Single(await database.ReadRowsAsync("SELECT 1 FROM audit_log WHERE did LIKE '%/v1/mesh/forfeit%'", [], _ => true, default));
     }
 
     private async Task ForfeitOneAsync(string region)
     {
-        using var coordinator = mesh.CreateCoordinatorClient();
+        using var coordinator = _mesh.CreateCoordinatorClient();
         using var answer = await coordinator.PutAsync($"/v1/mesh/regions/{region}/forfeit?by=ada", null);
         Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
-        await mesh.UntilAsync(now => now.Regions.Any(one => one.Id == region && one.Open), $"{region} is open");
+        await _mesh.UntilAsync(now => now.Regions.Any(one => one.Id == region && one.Open), $"{region} is open");
     }
 
     private async Task<Dictionary<string, Inventory>> PlayAndKillAsync(List<string> programs)
     {
-        await using var database = await mesh.OpenDatabaseAsync();
+        await using var database = await _mesh.OpenDatabaseAsync();
         var walkers = await Task.WhenAll(Players.Select(async player =>
         {
-            var walker = await Walker.EnterAsync(mesh, player.Key, spawn: player.Value);
+            var walker = await Walker.EnterAsync(_mesh, player.Key, spawn: player.Value);
             walker.Behaviour = _ => new(0, 0, 0, 0, PlayerButtons.Gather);
             await walker.UntilAsync(client => client.Statistics.InputsSafe > 180, "has played for two seconds");
             if (player.Key == Emigrant)
@@ -80,9 +83,9 @@ public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
         }));
 
         // Halted first, so that none takes over from another.
-        programs.ForEach(program => mesh.Signal(program, "STOP"));
+        programs.ForEach(program => _mesh.Signal(program, "STOP"));
         await Task.WhenAll(walkers.Select(walker => walker.DisposeAsync().AsTask()));
-        programs.ForEach(program => mesh.Signal(program, "KILL"));
+        programs.ForEach(program => _mesh.Signal(program, "KILL"));
         return walkers.ToDictionary(walker => walker.Client.Name, walker => walker.Client.Inventory);
     }
 

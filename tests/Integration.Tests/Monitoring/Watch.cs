@@ -11,7 +11,6 @@ internal sealed partial class Watch(MeshApplication mesh) : IDisposable
 {
     private const int WindowSecondsMin = 3;
     private const int Haste = 20;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private readonly HttpClient _prometheus = mesh.App.CreateHttpClient("prometheus", "http");
 
@@ -23,7 +22,7 @@ internal sealed partial class Watch(MeshApplication mesh) : IDisposable
     /// <summary>Has alerts come 20 times as soon, and after two seconds at most. Their tests with promtool keep the true times.</summary>
     public async Task HurryAlertsAsync()
     {
-        await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("prometheus").WaitAsync(Patience);
+        await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("prometheus").WaitAsync(Wait.Limit);
         var rules = File.ReadAllText(SourceRoot.Find("deploy", "monitoring", "alerts.yml"));
         rules = Delay().Replace(rules, "for: 2s");
 
@@ -51,7 +50,7 @@ internal sealed partial class Watch(MeshApplication mesh) : IDisposable
         for (var untold = alerts; untold.Length + empty.Count > 0; untold = [.. untold.Except(await AlertsAsync(since))])
         {
             Assert.True(
-                DateTimeOffset.UtcNow - since < Patience,
+                DateTimeOffset.UtcNow - since < Wait.Limit,
                 $"Nobody is told of {string.Join(", ", untold)}; nothing is in {string.Join(", ", empty.Select(panel => panel.Title))}.");
             await cause();
             foreach (var panel in empty.ToArray())
@@ -70,7 +69,7 @@ internal sealed partial class Watch(MeshApplication mesh) : IDisposable
             await Task.Delay(TimeSpan.FromSeconds(WindowSecondsMin));
             return !(await RangeAsync($"ALERTS{{alertname=\"{alert}\"}}", since)).Any();
         },
-        $"{alert} is quiet", Patience);
+        $"{alert} is quiet");
 
     /// <summary>The alerts that somebody was told of since then.</summary>
     public async Task<IReadOnlySet<string>> AlertsAsync(DateTimeOffset since) =>

@@ -7,9 +7,7 @@ using static PlanetarySurvival.Integration.Tests.Playing.SurvivalContent;
 
 namespace PlanetarySurvival.Integration.Tests.Playing;
 
-/// <summary>Play's page in a small window, with scripted messages. Rendering takes the cores, so no mesh runs beside it.</summary>
-[Collection("whole mesh")]
-[TestClass(DisableParallelization = true)]
+/// <summary>Play's page in a small window, with scripted messages.</summary>
 [Trait("Tier", "2")]
 public sealed class PageTests(Chromium chromium) : IAsyncLifetime
 {

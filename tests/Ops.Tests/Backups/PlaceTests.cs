@@ -68,7 +68,7 @@ public sealed class PlaceTests : IAsyncLifetime
                 "dotnet", typeof(BackupPlace).Assembly.Location, "backups", "--from", "s3://backups",
                 "--database", $"Host=127.0.0.1:{FreePorts.Next()};Database=w",
             ]);
-        await ops.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        await ops.WaitForExitAsync(Wait.Limit);
 
         Assert.True(ops.ExitCode == code, ops.Output);
         Assert.Equal(token, _server.SessionToken);

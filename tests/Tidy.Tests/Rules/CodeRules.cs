@@ -46,6 +46,17 @@ public static partial class CodeRules
     [GeneratedRegex(@"\bFlushToDisk\b|\.Flush\((flushToDisk:|true)")]
     private static partial Regex UncheckedFlush();
 
+    /// <summary>A limit of a test's own is sooner or later too short for some machine.</summary>
+    public static IEnumerable<Problem> TimeLimitsInTests(SourceTree tree) =>
+        from file in Sources(tree)
+        where file.Path.Contains(".Tests/", StringComparison.Ordinal)
+        from line in file.CodeLines.Index()
+        where OwnTimeLimit().IsMatch(line.Item)
+        select new Problem(file.Path, line.Index + 1, "A test's only time limit is Wait.Limit.");
+
+    [GeneratedRegex(@"\b(WaitAsync|WaitForExitAsync|CancellationTokenSource|CancelAfter)\((\d|TimeSpan\.From)|\{ Timeout = \d")]
+    private static partial Regex OwnTimeLimit();
+
     public static IEnumerable<Problem> LongLines(SourceTree tree) =>
         from file in tree.CSharp
         from line in file.Lines.Index()

@@ -5,21 +5,22 @@ using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-/// <summary>Play's VR mode on an emulated headset, on a real mesh.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
+/// <summary>Play's VR mode on an emulated headset.</summary>
 [Trait("Tier", "2")]
-public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phase
+public sealed class HeadsetTests(Chromium chromium) : IAsyncLifetime
 {
     private const string Name = "wearer";
 
+    private InProcessMesh _mesh = null!;
     private IPage _page = null!;
     private PlayPage _player = null!;
     private EmulatedHeadset _headset = null!;
 
-    protected override MeshApplication Application => mesh;
+    public async ValueTask InitializeAsync() => _mesh = await InProcessMesh.StartAsync(hasPlay: true);
+
+    public ValueTask DisposeAsync() => _mesh?.DisposeAsync() ?? default;
 
     [Fact]
     public async Task A_player_enters_VR_walks_steps_in_the_room_recentres_is_teleported_digs_and_crafts_in_the_menu()
@@ -40,20 +41,20 @@ public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phas
         await CraftAsync();
 
         await _page.GotoAsync("about:blank");
-        await mesh.UntilAsync(now => now.Players == 0, "the player left");
+        await _mesh.UntilAsync(now => now.Players == 0, "the player left");
     }
 
     private async Task<Visit> OpenAsync()
     {
         var browser = await chromium.GetAsync();
-        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        using var gateway = new GatewayClient(_mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(Name, Walker.Password);
         var carried = default(Inventory);
         carried[(int)Material.Stone] = 64;
-        await (Spawn.At(15, 25) with { Carried = carried }).SaveAsync(mesh, Name);
+        await (Spawn.At(15, 25) with { Carried = carried }).SaveAsync(_mesh, Name);
 
         var device = await EmulatedHeadset.ScriptAsync();
-        var visit = await PlayPage.OpenAsync(mesh.App.GetEndpoint("play", "http"), browser, Name, 640, 400, device);
+        var visit = await PlayPage.OpenAsync(_mesh.Play, browser, Name, 640, 400, device);
         _page = visit.Page;
         _player = new PlayPage(_page);
         _headset = new EmulatedHeadset(_page);
@@ -96,7 +97,7 @@ public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phas
     {
         var feet = await _player.RestAsync();
         await _headset.RecordViewsAsync();
-        await mesh.OpsAsync("teleport", Name, Spawn.Below(feet[0] + 3, feet[1], -feet[2]).Place.ToString());
+        await _mesh.OpsAsync("teleport", Name, Spawn.Below(feet[0] + 3, feet[1], -feet[2]).Place.ToString());
         await Wait.UntilAsync(async () => (await _player.FeetAsync())[0] > feet[0] + 2.9, "the player has arrived");
 
         var xs = (await _headset.ViewsAsync()).Select(view => view[0]).ToArray();

@@ -1,23 +1,19 @@
 using System.Numerics;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Integration.Tests.Crashes;
-using PlanetarySurvival.PlanetServer;
 using PlanetarySurvival.Testing;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-/// <summary>A game with its own planet on real processes: what its clients download, and what an operator posts to it.</summary>
-[Collection("whole mesh")]
+/// <summary>A game with its own planet: what its clients download, and what an operator posts to it.</summary>
 [Trait("Tier", "2")]
 public sealed class OwnPlanetTests
 {
     [Fact]
     public async Task Clients_play_on_the_downloaded_planet_and_each_post_arrives_once()
     {
-        await using var mesh = new MeshApplication { Servers = 2, Customize = app => ServerProgram.Use(app.Resources, "PlanetServer") };
-        await mesh.InitializeAsync();
         var game = GameDefinition.Of<Highlands>();
+        await using var mesh = await InProcessMesh.StartAsync(game: game);
 
         // A client without the game has nothing of the planet but the download.
         await using var plain = await Walker.EnterAsync(mesh, "ben");

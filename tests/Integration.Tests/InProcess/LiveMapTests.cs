@@ -7,13 +7,11 @@ using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>The page of a real gateway with the ground of a real server. The crowd of 2,000 is made up.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
 [Trait("Tier", "2")]
-public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestOutputHelper output) : Phase
+public sealed class LiveMapTests(Chromium chromium, ITestOutputHelper output)
 {
     private const int Servers = 20;
     private const int PlayersPerServer = 100;
@@ -51,15 +49,14 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
         };
         """;
 
-    protected override MeshApplication Application => mesh;
-
     [Fact]
     public async Task Over_TLS_a_crowd_of_2000_is_drawn_at_one_stroke_in_light_and_dark_and_the_keyboard_is_enough()
     {
+        await using var mesh = await InProcessMesh.StartAsync(servers: 1);
         var browser = await chromium.GetAsync();
         await using var visit = await Visit.OpenAsync(
-            browser, new Uri($"https://localhost:{mesh.App.GetEndpoint("gateway", "https").Port}/map/map.css"),
-            new() { IgnoreHTTPSErrors = true, ViewportSize = new() { Width = 900, Height = 600 } });
+            browser, new Uri($"https://localhost:{mesh["gateway"].Ports["Https"]}/map/map.css"),
+            new() { IgnoreHTTPSErrors = true, ViewportSize = new() { Width = 900, Height = 600 } }, PlayPage.FewFrames);
         var page = visit.Page;
         var live = new TaskCompletionSource<IWebSocketRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
         await page.RouteWebSocketAsync("**/map/live", live.SetResult);
@@ -68,7 +65,7 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
         var answer = (await page.GotoAsync("/map"))!;
         Assert.Equal(("TLS 1.3", "DENY"), ((await answer.SecurityDetailsAsync())!.Protocol, answer.Headers["x-frame-options"]));
 
-        var (socket, step) = (await live.Task.WaitAsync(TimeSpan.FromMinutes(1)), 0);
+        var (socket, step) = (await live.Task.WaitAsync(Wait.Limit), 0);
         var radius = JsonElement.Parse(await mesh.Gateway.GetStringAsync("/api/v1/planet")).GetProperty("radiusMetres").GetDouble();
         await PlayUntilAsync("window.drawn === '2000' && took.length >= 30");
         var took = (await page.EvaluateAsync<double[]>("took")).Order().ToArray();
@@ -98,20 +95,21 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
                 await Task.Delay(250);
                 return await page.EvaluateAsync<bool>(condition);
             },
-            condition, TimeSpan.FromMinutes(2));
+            condition);
     }
 
     [Fact]
     public async Task Operators_see_the_planet_and_its_players_and_drain_a_server_with_a_click()
     {
+        await using var mesh = await InProcessMesh.StartAsync(servers: 3);
         var browser = await chromium.GetAsync();
         await using var walker = await Walker.EnterAsync(mesh, "dot");
         walker.Behaviour = Walker.AroundThePole;
         await using var visit = await Visit.OpenAsync(
-            browser, new Uri(mesh.Gateway.BaseAddress!, "/map"), new() { ViewportSize = new() { Width = 700, Height = 500 } });
+            browser, new Uri(mesh.Gateway.BaseAddress!, "/map"), new() { ViewportSize = new() { Width = 700, Height = 500 } }, PlayPage.FewFrames);
         var page = visit.Page;
 
-        await Expect(page.Locator("#players")).ToHaveTextAsync("1", new() { Timeout = 60_000 });
+        await Expect(page.Locator("#players")).ToHaveTextAsync("1");
         await Expect(page.Locator("#servers tr")).ToHaveCountAsync(3);
         await page.WaitForSelectorAsync("html[data-ready]", new() { State = WaitForSelectorState.Attached });
 
@@ -139,9 +137,10 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
     [Fact]
     public async Task A_hill_selects_its_own_region_and_a_drain_asks_first_and_explains_each_refusal()
     {
+        await using var mesh = await InProcessMesh.StartAsync(servers: 1);
         await using var visit = await Visit.OpenAsync(
             await chromium.GetAsync(), new Uri(mesh.Gateway.BaseAddress!, "/map/map.css"),
-            new() { ViewportSize = new() { Width = 800, Height = 500 } }, Refusals);
+            new() { ViewportSize = new() { Width = 800, Height = 500 } }, PlayPage.FewFrames + Refusals);
         var page = visit.Page;
         var live = new TaskCompletionSource<IWebSocketRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
         await page.RouteWebSocketAsync("**/map/live", live.SetResult);
@@ -150,7 +149,7 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
         await page.WaitForSelectorAsync("html[data-ready]", new() { State = WaitForSelectorState.Attached });
 
         // The view opens on the only player.
-        var (hill, region) = await FindHillAsync();
+        var (hill, region) = await FindHillAsync(mesh);
         socket.Send(JsonSerializer.Serialize(new { regions = new[] { new { id = region, owner = "high", backup = "", epoch = 1 } } }));
         socket.Send(News("ready"));
         await Expect(page.Locator("#alerts")).ToHaveTextAsync("TicksSlow<i>high</i> is slow.");
@@ -212,7 +211,7 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
     }
 
     /// <summary>The highest point of the coarsest tiles that is well inside a region of 500 m above the mean sphere.</summary>
-    private async Task<(float[] Place, string Region)> FindHillAsync()
+    private static async Task<(float[] Place, string Region)> FindHillAsync(InProcessMesh mesh)
     {
         const int vertices = 35 * 35, edge = 500;
         var planet = JsonElement.Parse(await mesh.Gateway.GetStringAsync("/api/v1/planet"));

@@ -4,13 +4,11 @@ using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-/// <summary>Two browsers talk across a border of a real mesh.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
+/// <summary>Two browsers talk across a border.</summary>
 [Trait("Tier", "2")]
-public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
+public sealed class VoiceTests(Chromium chromium)
 {
     private const string Speaker = "orator", Listener = "audience";
 
@@ -37,11 +35,10 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
         }
         """;
 
-    protected override MeshApplication Application => mesh;
-
     [Fact]
     public async Task One_browser_plays_the_speech_of_another_also_after_a_server_is_killed_until_it_blocks_the_speaker()
     {
+        await using var mesh = await InProcessMesh.StartAsync(servers: 3, hasPlay: true);
         var speech = await Speech.RecordAsync(
             "said", "Keep to the path by the lake, and bring back as much copper as you can possibly carry before it gets dark");
         var other = await Speech.RecordAsync(
@@ -55,7 +52,7 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
         var (speaker, page) = (speaking.Page, listening.Page);
         await new PlayPage(speaker).RestAsync();
         await new PlayPage(page).RestAsync();
-        var server = await MoveAcrossBorderAsync(new PlayPage(speaker), new PlayPage(page));
+        var server = await MoveAcrossBorderAsync(mesh, new PlayPage(speaker), new PlayPage(page));
         await page.Keyboard.PressAsync("h");
         await page.EvaluateAsync(Tap);
         Assert.Equal(0, (await ListenAsync(page)).Left.Max());
@@ -68,20 +65,14 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
         Assert.True(right.Sum() > 1.3 * left.Sum(), $"The speaker is to the right, but the ears get {left.Sum()} and {right.Sum()}.");
 
         await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
-        var killed = mesh.Signal(server, "KILL");
-        await Expect(speaker.Locator("#changes .failover").First).ToContainTextAsync($"{server} → ", new() { Timeout = 60_000 });
+        await mesh.KillAsync(server);
+        await Expect(speaker.Locator("#changes .failover").First).ToContainTextAsync($"{server} → ");
         await RecogniseAsync(page, speech);
 
         await page.Keyboard.PressAsync("p");
         await page.Locator("#players p", new() { HasText = Speaker }).GetByText("Block").ClickAsync();
         await Wait.UntilAsync(async () => await IsSilentAsync(page) && await IsSilentAsync(page), "the blocked player stays silent");
         await Expect(page.Locator("#voices")).ToBeEmptyAsync();
-
-        await speaker.GotoAsync("about:blank");
-        await page.GotoAsync("about:blank");
-        await mesh.UntilHealthyAgainAsync(server, killed);
-        await mesh.UntilAsync(
-            now => now.Players == 0 && now.Servers.Count(one => one is { State: "ready", Regions: > 0 }) == 3, "all are back");
     }
 
     private static async Task<(double[] Left, double[] Right)> ListenAsync(IPage page)
@@ -99,13 +90,12 @@ public sealed class VoiceTests(MeshApplication mesh, Chromium chromium) : Phase
     {
         var heard = default((double[] Left, double[] Right));
         await Wait.UntilAsync(
-            async () => speech.Likeness((heard = await ListenAsync(page)).Right) > LikenessMin, "the output contains the speech",
-            TimeSpan.FromMinutes(2));
+            async () => speech.Likeness((heard = await ListenAsync(page)).Right) > LikenessMin, "the output contains the speech");
         return heard;
     }
 
     /// <summary>Puts the speaker to the listener's right, in a region of another server, and returns that server.</summary>
-    private async Task<string> MoveAcrossBorderAsync(PlayPage speaker, PlayPage listener)
+    private static async Task<string> MoveAcrossBorderAsync(InProcessMesh mesh, PlayPage speaker, PlayPage listener)
     {
         foreach (var (x, z) in ((int, int)[])[(2, -2), (2, 2), (-2, 2)])
         {

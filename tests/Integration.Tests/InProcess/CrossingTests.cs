@@ -1,12 +1,11 @@
 using PlanetarySurvival.Client;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>
-/// The first tier's mesh of real processes. Other test projects run beside it, so it asserts only what holds at any speed.
+/// The first tier's whole mesh. Other test projects run beside it, so it asserts only what holds at any speed.
 /// <see cref="WalkTests"/> also asserts that no session is lost.
 /// </summary>
-[Collection("whole mesh")]
 public sealed class CrossingTests
 {
     private const int KillsMax = 3;
@@ -14,8 +13,7 @@ public sealed class CrossingTests
     [Fact]
     public async Task A_player_crosses_to_another_server_and_keeps_what_was_acknowledged_when_that_server_is_killed()
     {
-        await using var mesh = new MeshApplication { Servers = 2, HasOneCoordinator = true, HasPlay = false, Customize = ShareTheMachine };
-        await mesh.InitializeAsync();
+        await using var mesh = await InProcessMesh.StartAsync();
         await using var walker = await Walker.EnterAsync(mesh, "ada", spawn: Spawn.BesideBorder);
         walker.Behaviour = Walker.AroundThePole;
         await walker.UntilAsync(client => client is { Statistics.Transfers: > 0, Inventory.Total: > 0 }, "has gathered and crossed");
@@ -33,28 +31,23 @@ public sealed class CrossingTests
     }
 
     // A region can migrate at any moment. If the player was transferred just before the kill, its next server is killed.
-    private static async Task KillItsServerAsync(MeshApplication mesh, Walker walker)
+    private static async Task KillItsServerAsync(InProcessMesh mesh, Walker walker)
     {
         for (var kills = 0; kills < KillsMax; kills++)
         {
             var (server, lost, transfers) =
                 walker.Read(client => (client.Server, client.Statistics.SessionsLost, client.Statistics.Transfers));
-            mesh.Signal(server, "KILL");
+            await mesh.KillAsync(server);
             await walker.UntilAsync(
                 client => client.State == ClientState.Playing &&
                     (client.Statistics.SessionsLost > lost || (client.Statistics.Transfers > transfers && client.Server != server)),
                 "plays on");
             if (walker.Read(client => client.Statistics.SessionsLost) > lost)
                 return;
+
+            await mesh.StartAsync(server);
         }
 
         Assert.Fail($"The client counted no lost session after {KillsMax} kills of its server.");
-    }
-
-    // With a scheduling group for each service, the starting mesh would starve the tests beside it.
-    private static void ShareTheMachine(IDistributedApplicationTestingBuilder builder)
-    {
-        foreach (var program in builder.Resources.OfType<ProjectResource>())
-            builder.CreateResourceBuilder(program).WithEnvironment("Process__OwnSession", "false");
     }
 }

@@ -1,15 +1,15 @@
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Testing;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-[Collection(SharedMesh.Name)]
 [Trait("Tier", "2")]
-public class EndedLoginTests(MeshApplication mesh)
+public sealed class EndedLoginTests
 {
     [Fact]
     public async Task A_new_password_puts_a_thief_out_of_the_world()
     {
+        await using var mesh = await InProcessMesh.StartAsync(servers: 1);
         const string name = "ended-login", password = "correct horse battery";
         using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(name, password);

@@ -2,15 +2,15 @@ using System.Text.RegularExpressions;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Protocol;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-[Collection(SharedMesh.Name)]
 [Trait("Tier", "2")]
-public class ReportTests(MeshApplication mesh)
+public sealed class ReportTests
 {
     [Fact]
     public async Task An_operator_reads_what_a_reported_player_said_before_it_left()
     {
+        await using var mesh = await InProcessMesh.StartAsync();
         await using var victim = await Walker.EnterAsync(mesh, "report-victim", spawn: Spawn.At(600, 3));
         await using var bully = await Walker.EnterAsync(mesh, "report-bully", spawn: Spawn.At(600, -3));
         var (heard, result) = (false, default(ReportResult));

@@ -3,8 +3,9 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Text;
+using PlanetarySurvival.Testing;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>Knocks at ports without knowing any secret.</summary>
 internal sealed class Stranger(int seed) : IDisposable
@@ -13,7 +14,6 @@ internal sealed class Stranger(int seed) : IDisposable
     private const int Datagrams = 2000;
 
     private static readonly byte[] Question = "GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"u8.ToArray();
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly Random _random = new(seed);
     private readonly List<TcpClient> _silent = [];
@@ -49,7 +49,7 @@ internal sealed class Stranger(int seed) : IDisposable
         await SayAsync(port, garbage);
     }
 
-    /// <summary>What a port answers to a question in clear text; empty if it says nothing, or ends the connection.</summary>
+    /// <summary>What a port answers to a question in clear text; empty if it ends the connection.</summary>
     public static Task<string> AskInClearTextAsync(int port) => SayAsync(port, Question);
 
     /// <summary>Whether a port agrees to speak a version of TLS with who has no certificate, and then answers.</summary>
@@ -60,7 +60,7 @@ internal sealed class Stranger(int seed) : IDisposable
         await using var stream = new SslStream(client.GetStream());
         try
         {
-            using var limit = new CancellationTokenSource(Patience);
+            using var limit = new CancellationTokenSource(Wait.Limit);
             await stream.AuthenticateAsClientAsync(
                 new SslClientAuthenticationOptions
                 {
@@ -72,7 +72,7 @@ internal sealed class Stranger(int seed) : IDisposable
             await stream.WriteAsync(Question, limit.Token);
             return await stream.ReadAsync(new byte[1024], limit.Token) > 0;
         }
-        catch (Exception problem) when (problem is AuthenticationException or IOException or OperationCanceledException)
+        catch (Exception problem) when (problem is AuthenticationException or IOException)
         {
             return false;
         }
@@ -88,14 +88,14 @@ internal sealed class Stranger(int seed) : IDisposable
     {
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, port);
-        using var limit = new CancellationTokenSource(Patience);
+        using var limit = new CancellationTokenSource(Wait.Limit);
         try
         {
             await client.GetStream().WriteAsync(what, limit.Token);
             var answer = new byte[4096];
             return Encoding.Latin1.GetString(answer, 0, await client.GetStream().ReadAsync(answer, limit.Token));
         }
-        catch (Exception problem) when (problem is IOException or OperationCanceledException)
+        catch (IOException)
         {
             return "";
         }

@@ -9,7 +9,7 @@ using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Voxels;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>
 /// A factory that a player has built around itself, as bots do: a miner digs soil, and a smelter makes plates of iron. What it has made at a moment follows
@@ -62,7 +62,7 @@ internal sealed class Factory
         return factory;
     }
 
-    /// <summary>Compares what is in it with what its machines had time for since they began, to the item, and takes it down.</summary>
+    /// <summary>Compares what is in it with what its machines had time for since they began, to the item.</summary>
     public async Task AssertWorkedOnAsync(Walker walker)
     {
         var (smelter, now) = await DoAsync(walker, client => client.Open(_structures["smelter"]));
@@ -80,10 +80,6 @@ internal sealed class Factory
         var soil = miner.Gained[(int)FactoryPlan.Ground] + storage.Contents[(int)FactoryPlan.Ground];
         Assert.Equal(0u, soil % PlayerAction.UnitsPerSize);
         AssertCycles(soil / PlayerAction.UnitsPerSize, "miner", _powered, now);
-
-        // The walkers of later tests run straight at their targets, and would now and then stay caught between these.
-        foreach (var kind in _structures.Keys.Except(["conveyor", "miner"]))
-            await DoAsync(walker, client => client.Dismantle(_structures[kind]));
     }
 
     private static FactoryPlan? Fit(VoxelField field, Vector3 feet) => Enumerable.Range(0, 16)

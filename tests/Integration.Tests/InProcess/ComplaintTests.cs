@@ -9,12 +9,11 @@ using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>From a base on a border and a falling-out between friends to what an operator does about it, through the SDK and <c>ops</c>.</summary>
-[Collection(SharedMesh.Name)]
 [Trait("Tier", "2")]
-public class ComplaintTests(MeshApplication mesh)
+public sealed class ComplaintTests
 {
     private const int Iron = (int)Material.Iron;
 
@@ -24,6 +23,7 @@ public class ComplaintTests(MeshApplication mesh)
     [Fact]
     public async Task An_operator_finds_out_who_emptied_a_storage_and_deals_with_the_player()
     {
+        await using var mesh = await InProcessMesh.StartAsync();
         var x = EvenGround();
         var carried = new Inventory();
         foreach (var (kind, _) in Line)
@@ -54,7 +54,7 @@ public class ComplaintTests(MeshApplication mesh)
 
         var away = Spawn.At(-400, 400).Place;
         Assert.StartsWith(
-            "Moved", await mesh.OpsAsync("teleport", "complaint-thief", $"-400,{away.Y / 1024 - 2},400", "--wait", "60"), StringComparison.Ordinal);
+            "Moved", await mesh.OpsAsync("teleport", "complaint-thief", $"-400,{away.Y / 1024 - 2},400", "--wait", "180"), StringComparison.Ordinal);
         await thief.UntilAsync(client => client.Position.DistanceMetres(away) < 2, "is far away");
         Assert.True((await thief.Login.ReturnToSpawnAsync()).IsAccepted);
 
@@ -65,10 +65,10 @@ public class ComplaintTests(MeshApplication mesh)
         await Wait.UntilAsync(async () => !(await thief.Login.ReturnToSpawnAsync()).IsAccepted, "the cool-down");
 
         Task<ActionResult> FetchAsync() => thief.DoAsync(client => client.Fetch(built[0], Material.Iron, 64));
-        Task<string> RemoveAsync(string player) => mesh.OpsAsync("remove", "--owner", player, "--yes", "--wait", "60");
+        Task<string> RemoveAsync(string player) => mesh.OpsAsync("remove", "--owner", player, "--yes", "--wait", "180");
     }
 
-    // Along the border z = 0, away from the other tests' walkers.
+    // Along the border z = 0.
     private static int EvenGround()
     {
         var field = new World.Voxels.VoxelField(Spawn.DefaultPlanet);

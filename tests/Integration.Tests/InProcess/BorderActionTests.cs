@@ -5,19 +5,18 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.World.Bodies;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>A game that uses the SDK does not notice a region border.</summary>
-[Collection(SharedMesh.Name)]
 [Trait("Tier", "2")]
-public class BorderActionTests(MeshApplication mesh)
+public sealed class BorderActionTests
 {
-    // Away from the paths of other tests' walkers, who would fall into the hole.
     private const float Z = -16;
 
     [Fact]
     public async Task Digging_trading_and_taking_across_a_border_succeed_at_the_first_call_and_take_effect_once()
     {
+        await using var mesh = await InProcessMesh.StartAsync();
         await using var digger = await Walker.EnterAsync(mesh, "border-digger", spawn: Spawn.At(-4, Z));
         await using var friend = await Walker.EnterAsync(mesh, "border-friend", spawn: Spawn.At(4, Z));
 

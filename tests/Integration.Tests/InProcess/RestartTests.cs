@@ -5,20 +5,17 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Queries;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>What players find after all game servers were down.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
 [Trait("Tier", "2")]
-public sealed class RestartTests(MeshApplication mesh) : Phase
+public sealed class RestartTests
 {
-    protected override MeshApplication Application => mesh;
-
     /// <summary>Nobody is left to be the backup: what the player was told to be safe is in the journals, and newer there than in the database.</summary>
     [Fact]
     public async Task After_the_death_of_all_game_servers_at_once_a_player_is_back_where_it_was_with_what_it_had()
     {
+        await using var mesh = await InProcessMesh.StartAsync();
         await using var walker = await Walker.EnterAsync(mesh, "phoenix");
         walker.Behaviour = Walker.AroundThePole;
         await walker.UntilAsync(client => client.Inventory.Total >= 3, "has gathered something");
@@ -26,10 +23,10 @@ public sealed class RestartTests(MeshApplication mesh) : Phase
         var (place, inventory) = walker.Read(client => (client.Position, client.Inventory));
 
         var servers = (await mesh.MeshAsync()).Servers.Select(server => server.Name).ToArray();
-        foreach (var server in servers)
-            mesh.Signal(server, "KILL");
+        await mesh.KillAsync(servers);
 
         await walker.UntilAsync(client => client.State != ClientState.Playing, "notices");
+        await mesh.StartAsync(servers);
         await walker.UntilAsync(client => client.State == ClientState.Playing, "plays again");
         Assert.True(walker.Read(client => client.Position).DistanceMetres(place) < 0.01);
         Assert.Equal(inventory, walker.Read(client => client.Inventory));
@@ -40,6 +37,7 @@ public sealed class RestartTests(MeshApplication mesh) : Phase
     [Fact]
     public async Task A_stop_and_a_start_of_everything_bring_back_place_inventory_ground_and_machines_with_what_they_made_meanwhile()
     {
+        await using var mesh = await InProcessMesh.StartAsync();
         var founder = await Walker.EnterAsync(mesh, "founder", spawn: Factory.Site);
         Factory factory;
         Vector3 hole;
@@ -54,9 +52,6 @@ public sealed class RestartTests(MeshApplication mesh) : Phase
             await founder.SettleAsync();
         }
 
-        // The later phases need the default lease. Changing it here saves them a restart.
-        mesh.Lease = null;
-        mesh.HasPlay = false;
         await mesh.RestartAsync();
 
         await using var again = await Walker.EnterAsync(mesh, "founder");

@@ -10,21 +10,22 @@ using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using static Microsoft.Playwright.Assertions;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-/// <summary>The panels and the chat field of <c>samples/Play</c>, on a real mesh.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
+/// <summary>The panels and the chat field of <c>samples/Play</c>.</summary>
 [Trait("Tier", "2")]
-public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chromium) : Phase
+public sealed partial class PlayControlsTests(Chromium chromium) : IAsyncLifetime
 {
     private const string Name = "tinker";
 
     private static readonly StructureKind Storage = GameContent.Standard.Structures.Single(kind => kind.Name == "storage");
 
+    private InProcessMesh _mesh = null!;
     private IPage _page = null!;
 
-    protected override MeshApplication Application => mesh;
+    public async ValueTask InitializeAsync() => _mesh = await InProcessMesh.StartAsync(hasPlay: true);
+
+    public ValueTask DisposeAsync() => _mesh?.DisposeAsync() ?? default;
 
     [Fact]
     public async Task A_player_operates_a_machine_trades_visits_a_storage_chats_blocks_chooses_a_link_and_returns_to_the_spawn()
@@ -32,7 +33,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await using var visit = await OpenAsync();
         _page = visit.Page;
         await new PlayPage(_page).UntilDrawnAsync();
-        await using (var partner = await Walker.EnterAsync(mesh, "partner", spawn: Spawn.At(81.2, 80) with { Carried = Storage.Takes }))
+        await using (var partner = await Walker.EnterAsync(_mesh, "partner", spawn: Spawn.At(81.2, 80) with { Carried = Storage.Takes }))
         {
             partner.Behaviour = _ => default;
             await OperateAsync();
@@ -46,7 +47,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await ChooseLinkAsync();
         await ReturnAsync();
         await _page.GotoAsync("about:blank");
-        await mesh.UntilAsync(now => now.Players == 0, "the players left");
+        await _mesh.UntilAsync(now => now.Players == 0, "the players left");
     }
 
     [GeneratedRegex(@"spawn in \d+ s")]
@@ -57,12 +58,12 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
 
     private async Task<Visit> OpenAsync()
     {
-        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        using var gateway = new GatewayClient(_mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(Name, Walker.Password);
         var carried = GameContent.Standard.Structures.Single(kind => kind.Name == "smelter").Takes;
         carried[(int)Material.Sand] = 256;
-        await (Spawn.At(80, 80) with { Carried = carried, Technologies = (1L << GameContent.Standard.Technologies.Count) - 1 }).SaveAsync(mesh, Name);
-        return await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), Name, 900, 560);
+        await (Spawn.At(80, 80) with { Carried = carried, Technologies = (1L << GameContent.Standard.Technologies.Count) - 1 }).SaveAsync(_mesh, Name);
+        return await PlayPage.OpenAsync(_mesh, await chromium.GetAsync(), Name, 900, 560);
     }
 
     private async Task OperateAsync()
@@ -200,7 +201,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await ClickAsync("#question", "Cancel", "Add", "partner is your friend.");
         await Button("#players", "partner", "Report").ClickAsync();
         await ClickAsync("#question", "Cancel", "Griefing", "The operators have your report");
-        Assert.Contains("Griefing", await mesh.OpsAsync("reports", "--by", Name), StringComparison.Ordinal);
+        Assert.Contains("Griefing", await _mesh.OpsAsync("reports", "--by", Name), StringComparison.Ordinal);
         await _page.Keyboard.PressAsync("Escape");
     }
 
@@ -220,7 +221,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await _page.Keyboard.PressAsync("p");
         await AskAsync();
         await Expect(_page.Locator("#countdown")).ToContainTextAsync(Countdown());
-        await Wait.UntilAsync(async () => await player.FeetAsync() is [< 45, _, > -45], "the player is at the spawn", TimeSpan.FromMinutes(1));
+        await Wait.UntilAsync(async () => await player.FeetAsync() is [< 45, _, > -45], "the player is at the spawn");
         var place = await player.RestAsync();
         Assert.Equal(place[1], await player.DrawnGroundAsync(place), tolerance: 0.3);
         await AskAsync();

@@ -4,7 +4,7 @@ using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Terrain;
 using static PlanetarySurvival.World.Terrain.Formula;
 
-namespace PlanetarySurvival.PlanetServer;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
 /// <summary>A game on a planet with three biomes, a height map of 2,048 pixels around the spawn, and the standard caves.</summary>
 internal sealed class Highlands : IGame

@@ -1,22 +1,17 @@
 using PlanetarySurvival.Testing;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-/// <summary>It has the mesh to itself, because the counters of transfers and disconnects are those of all players.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
 [Trait("Tier", "2")]
-public sealed class WalkTests(MeshApplication mesh) : Phase
+public sealed class WalkTests
 {
-    protected override MeshApplication Application => mesh;
-
     [Fact]
     public async Task A_player_walks_from_server_to_server_and_not_one_input_is_lost()
     {
-        var before = await mesh.MeshAsync();
+        await using var mesh = await InProcessMesh.StartAsync(servers: 3);
         await using var walker = await Walker.EnterAsync(mesh, "wanderer", spawn: Spawn.BesideBorder);
         walker.Behaviour = Walker.AroundThePole;
-        await walker.UntilAsync(client => client.Statistics.Transfers >= 3, "has been on several servers", 180);
+        await walker.UntilAsync(client => client.Statistics.Transfers >= 3, "has been on several servers");
         await walker.SettleAsync();
 
         var seen = walker.Read(client => client.Statistics);
@@ -24,11 +19,11 @@ public sealed class WalkTests(MeshApplication mesh) : Phase
         Assert.Equal(0, seen.InputsLost);
         Assert.Equal(0, seen.InputsSafeBroken);
         Assert.Equal(0, seen.SessionsLost);
-        var after = await mesh.UntilAsync(now => now.Transfers - before.Transfers >= seen.Transfers, "the servers confirm the transfers");
-        Assert.Equal(before.Disconnects, after.Disconnects);
+        var after = await mesh.UntilAsync(now => now.Transfers >= seen.Transfers, "the servers confirm the transfers");
+        Assert.Equal(0, after.Disconnects);
 
         // Whoever runs the server sees the player and the way to it.
-        using var server = mesh.App.CreateHttpClient(walker.Read(client => client.Server), "http");
+        using var server = mesh.CreateHttpClient(walker.Read(client => client.Server));
         await Wait.UntilAsync(
             async () => (await server.GetFromJsonAsync<Presence[]>("/v1/players"))!.Any(player => player.RoundTripMilliseconds > 0),
             "a measured player");

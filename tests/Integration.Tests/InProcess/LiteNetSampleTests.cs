@@ -3,11 +3,10 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using PlanetarySurvival.Testing;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-[Collection(SharedMesh.Name)]
 [Trait("Tier", "2")]
-public sealed class LiteNetSampleTests(MeshApplication mesh)
+public sealed class LiteNetSampleTests
 {
     private const string Refusal = "disconnected: Elsewhere";
 
@@ -16,11 +15,12 @@ public sealed class LiteNetSampleTests(MeshApplication mesh)
     [Fact]
     public async Task The_sample_logs_in_despite_an_outdated_ticket_and_runs_over_a_border_to_another_server()
     {
-        await using var proxy = await StartProxyAsync();
+        await using var mesh = await InProcessMesh.StartAsync(servers: 3);
+        await using var proxy = await StartProxyAsync(mesh);
         await using var sample = _sample = ChildProcess.Start(
             AppContext.BaseDirectory, ["dotnet", Path.Combine(AppContext.BaseDirectory, "LiteNet.dll"), proxy.Urls.Single()]);
 
-        await Wait.UntilAsync(() => sample.HasExited, "the sample ends", TimeSpan.FromMinutes(3));
+        await Wait.UntilAsync(() => sample.HasExited, "the sample ends");
 
         Assert.True(sample.ExitCode == 0, sample.Output);
         Assert.Contains(Refusal, sample.Output, StringComparison.Ordinal);
@@ -34,7 +34,7 @@ public sealed class LiteNetSampleTests(MeshApplication mesh)
     }
 
     // Forwards to the gateway. Until the sample has been refused, each ticket is followed by a move to a region without a server.
-    private async Task<WebApplication> StartProxyAsync()
+    private async Task<WebApplication> StartProxyAsync(InProcessMesh mesh)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");

@@ -4,20 +4,21 @@ using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
 
-namespace PlanetarySurvival.Integration.Tests;
+namespace PlanetarySurvival.Integration.Tests.InProcess;
 
-/// <summary>The survival game in the browser, on a real mesh.</summary>
-[Collection(SharedMesh.Name)]
-[TestClass(DisableParallelization = true)]
+/// <summary>The survival game in the browser.</summary>
 [Trait("Tier", "2")]
-public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Phase
+public sealed class SurvivalTests(Chromium chromium) : IAsyncLifetime
 {
     private const string Name = "hunted";
 
+    private InProcessMesh _mesh = null!;
     private IPage _page = null!;
     private PlayPage _player = null!;
 
-    protected override MeshApplication Application => mesh;
+    public async ValueTask InitializeAsync() => _mesh = await InProcessMesh.StartAsync(hasPlay: true);
+
+    public ValueTask DisposeAsync() => _mesh?.DisposeAsync() ?? default;
 
     [Fact]
     public async Task A_crawler_follows_the_player_over_a_border_and_both_keep_their_health_when_their_server_is_killed()
@@ -30,37 +31,34 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Pha
 
         // Crawlers leave a player near the spawn alone, so neither health changes now.
         var place = await _player.RestAsync();
-        await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
+        await _mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
         var (server, health) = (await _player.TextAsync("#server"), await HealthAsync());
         Assert.Equal("region 0:0,3,0", await _player.TextAsync("#region"));
         await Wait.UntilAsync(async () => await FindAsync(crawler) is { X: > 2, Y: < 8002 }, "the crawler is in that region");
-        var killed = mesh.Signal(server, "KILL");
-        await Expect(_page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
+        await _mesh.KillAsync(server);
+        await Expect(_page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-");
 
         await _player.RunAsync(() => Task.FromResult(Math.PI), "the player moves again", async () => (await _player.FeetAsync())[2] > place[2] + 3);
         Assert.Equal((health, 90), (await HealthAsync(), (await FindAsync(crawler)).Health));
         Assert.InRange(health, 1, 99);
 
         await DieAsync(crawler);
-        await _page.GotoAsync("about:blank");
-        await mesh.UntilHealthyAgainAsync(server, killed);
-        await mesh.UntilAsync(now => now.Players == 0 && now.Servers.Count(one => one is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
     }
 
     [Fact]
     public async Task A_newcomer_finds_an_outcrop_and_quarries_it()
     {
         const string name = "prospector";
-        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        using var gateway = new GatewayClient(_mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(name, Walker.Password);
-        await Spawn.At(20, 20).SaveAsync(mesh, name);
-        await using var visit = await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), name, 480, 300);
+        await Spawn.At(20, 20).SaveAsync(_mesh, name);
+        await using var visit = await PlayPage.OpenAsync(_mesh, await chromium.GetAsync(), name, 480, 300);
         var (page, player) = (visit.Page, new PlayPage(visit.Page));
         await player.UntilDrawnAsync();
         var place = Array.Empty<double>();
         await Wait.UntilAsync(async () => (place = await player.NearestEntityAsync()).Length > 0, "an outcrop is in sight");
 
-        await mesh.OpsAsync("teleport", name, Spawn.Below(place[0] + 1.5, place[1], -place[2]).Place.ToString());
+        await _mesh.OpsAsync("teleport", name, Spawn.Below(place[0] + 1.5, place[1], -place[2]).Place.ToString());
         await Wait.UntilAsync(async () => Math.Abs((await player.FeetAsync())[0] - place[0] - 1.5) < 0.1, "the player is beside it");
         await player.RestAsync();
         await Wait.UntilAsync(() => player.AimAtEntityAsync("outcrop"), "the player aims at it");
@@ -72,19 +70,19 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Pha
         await page.Keyboard.PressAsync("x");
         await Expect(page.Locator("#lines")).ToContainTextAsync("Quarry: this outcrop is spent; find another");
         await page.GotoAsync("about:blank");
-        await mesh.UntilAsync(now => now.Players == 0, "the player has left");
+        await _mesh.UntilAsync(now => now.Players == 0, "the player has left");
     }
 
     // The grant is made while the player is offline, and it is repeated.
     private async Task<Visit> OpenAsync()
     {
-        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        using var gateway = new GatewayClient(_mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(Name, Walker.Password);
-        await Spawn.At(-84, 90).SaveAsync(mesh, Name);
+        await Spawn.At(-84, 90).SaveAsync(_mesh, Name);
         for (var i = 0; i < 2; i++)
-            await mesh.OpsAsync("give", Name, "40 bandage, 4 brick, 1 armour", "--key", "kit", "--wait", "0");
+            await _mesh.OpsAsync("give", Name, "40 bandage, 4 brick, 1 armour", "--key", "kit", "--wait", "0");
 
-        var visit = await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), Name, 480, 300);
+        var visit = await PlayPage.OpenAsync(_mesh, await chromium.GetAsync(), Name, 480, 300);
         (_page, _player) = (visit.Page, new PlayPage(visit.Page));
         return visit;
     }
@@ -108,8 +106,8 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Pha
         // However slow the test is, bandages keep the player alive.
         await _page.EvaluateAsync(
             "import('/link.js').then(({ send }) => (window.healing = setInterval(() => health.value < 50 && send('game', { name: 'Heal' }), 2000)))");
-        await mesh.OpsAsync("teleport", Name, Spawn.At(-15, 190).Place.ToString());
-        await Expect(_page.Locator("#condition")).Not.ToHaveTextAsync("Health 100", new() { Timeout = 120_000 });
+        await _mesh.OpsAsync("teleport", Name, Spawn.At(-15, 190).Place.ToString());
+        await Expect(_page.Locator("#condition")).Not.ToHaveTextAsync("Health 100");
         await Wait.UntilAsync(_player.AimAtCrawlerAsync, "the player aims at a crawler");
         await _page.Keyboard.PressAsync("x");
         await Wait.UntilAsync(async () => (await _player.CrawlersAsync()).Any(one => one.Health < 100), "the crawler is hurt");
@@ -136,7 +134,7 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Pha
         await _player.RunAsync(() => Task.FromResult(0.0), "the player is in danger", async () => (await _player.FeetAsync())[2] < -155);
         await Wait.UntilAsync(async () => (await FindAsync(crawler)).Z - (await _player.FeetAsync())[2] is > -3 and < 3, "the crawler hunts again");
 
-        await Expect(_page.Locator("#lines")).ToContainTextAsync("A crawler killed you", new() { Timeout = 120_000 });
+        await Expect(_page.Locator("#lines")).ToContainTextAsync("A crawler killed you");
         await Wait.UntilAsync(async () => await _player.FeetAsync() is [_, _, > -45], "the player is at the spawn");
         await Expect(_page.Locator("#slots li")).ToHaveCountAsync(0);
         Assert.Equal(100, await HealthAsync());

@@ -1,4 +1,0 @@
-using PlanetarySurvival.GameServer;
-using PlanetarySurvival.PlanetServer;
-
-return await GameServerHost.RunAsync<Highlands>(args);
