@@ -23,8 +23,12 @@ defaults:
 
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [first, chart, services, journeys, simulators]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with: { fetch-depth: 0 }
@@ -35,7 +39,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
       - run: sudo bash .ci/install-packages
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.part }}
 
   native:
     strategy:
