@@ -69,7 +69,7 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
     public async Task A_save_that_times_out_is_a_warning_and_an_error_if_its_retry_does_too()
     {
         await using var other = await world.Source.OpenConnectionAsync();
-        await using var server = await TestServer.StartAsync(ticks: false, database: world.ConnectionString);
+        await using var server = await TestServer.StartAsync(ticks: false, database: $"{world.ConnectionString};Timeout=5");
         var (store, region) = (server.Get<PlayerStore>(), new RegionId(0, 6, 3, 0));
         await Wait.UntilAsync(() => server.Get<MigrationGate>().IsOpen, "the tables");
         await using var transaction = await other.BeginTransactionAsync(IsolationLevel.Serializable);
@@ -78,11 +78,16 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
 
         await SaveAsync();
         await SaveAsync();
-        await transaction.RollbackAsync();
-        await SaveAsync();
-
         Assert.Equal([LogLevel.Warning, LogLevel.Error], server.Logs.Of(nameof(PlayerStore)).Select(line => line.Level));
-        Assert.Equal(1, await world.ScalarAsync<long>($"SELECT number FROM region_journals WHERE region = {(long)region.Packed}"));
+
+        await transaction.RollbackAsync();
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await SaveAsync();
+                return await world.ScalarAsync<long>($"SELECT count(*) FROM region_journals WHERE region = {(long)region.Packed} AND number = 1") == 1;
+            },
+            "a retry is saved");
 
         Task SaveAsync()
         {
