@@ -116,10 +116,10 @@ internal sealed class InProcessMesh : ITestMesh, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await using var redis = _redis;
         if (_play is not null)
             await _play.DisposeAsync();
         await Task.WhenAll(Parts.Select(part => part.KillAsync()));
-        await _redis.DisposeAsync();
         Gateway.Dispose();
         Directory.Delete(Folder, recursive: true);
         foreach (var secret in (string[])[MeshSecret, TicketSecret, AccountKeys, Walker.Password])
