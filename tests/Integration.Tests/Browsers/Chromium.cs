@@ -6,7 +6,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Browsers;
 
-/// <summary>The machine's browser, without a window, for all tests.</summary>
+/// <summary>The machine's browser, without a window, for all tests. Its microphone repeats <see cref="Melody"/>.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
     private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
@@ -34,14 +34,6 @@ public sealed class Chromium : IAsyncLifetime
         }
     }
 
-    /// <summary>Starts another browser, whose microphone repeats a WAV file. The caller ends it.</summary>
-    public async Task<IBrowser> WithMicrophoneAsync(string recording)
-    {
-        await GetAsync();
-        return await LaunchAsync(
-            "--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream", $"--use-file-for-fake-audio-capture={recording}");
-    }
-
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
@@ -52,14 +44,20 @@ public sealed class Chromium : IAsyncLifetime
         _starting.Dispose();
     }
 
-    private async Task<IBrowser> LaunchAsync(params string[] more)
+    private async Task<IBrowser> LaunchAsync()
     {
         SystemPart.Require(Program is not null, "chromium");
+        var recording = Path.Combine(AppContext.BaseDirectory, "microphone.wav");
+        Melody.Save(recording);
         _playwright ??= await Playwright.CreateAsync();
         return await _playwright.Chromium.LaunchAsync(new()
         {
             ExecutablePath = Program,
-            Args = ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", .. more],
+            Args =
+            [
+                "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage",
+                "--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream", $"--use-file-for-fake-audio-capture={recording}",
+            ],
         });
     }
 }

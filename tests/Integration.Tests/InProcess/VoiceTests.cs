@@ -12,12 +12,9 @@ public sealed class VoiceTests(Chromium chromium)
 {
     private const string Speaker = "orator", Listener = "audience";
 
-    /// <summary>Other speech stays below this.</summary>
-    private const double LikenessMin = 0.8;
-
-    /// <summary>Keeps the loudness of each 20 ms of what the page plays, in its left and right ear.</summary>
+    /// <summary>Keeps the loudness of each 20 ms of what the page plays in its left and right ear, and the note that has most of its energy.</summary>
     private const string Tap = """
-        async () => {
+        async notes => {
           const { audio, output } = await import('/voices.js');
           await audio.audioWorklet.addModule('capture.js');
           const ears = output.connect(new ChannelSplitterNode(audio, { numberOfOutputs: 2 }));
@@ -26,9 +23,14 @@ public sealed class VoiceTests(Chromium chromium)
           const silence = new ConstantSourceNode(audio, { offset: 0 });
           silence.connect(ears);
           silence.start();
+          const amplitude = (samples, hertz) => Math.hypot(...[Math.sin, Math.cos].map(wave =>
+            samples.reduce((sum, sample, i) => sum + sample * wave(2 * Math.PI * hertz * i / audio.sampleRate), 0)));
           window.ears = [0, 1].map(ear => {
             const [tap, blocks] = [new AudioWorkletNode(audio, 'capture', { numberOfOutputs: 0 }), []];
-            tap.port.onmessage = ({ data }) => blocks.push(Math.hypot(...data));
+            tap.port.onmessage = ({ data }) => {
+              const loudness = Math.hypot(...data);
+              blocks.push([loudness, notes.find(note => amplitude(data, note) > 0.9 * loudness * Math.sqrt(data.length / 2)) ?? 0]);
+            };
             ears.connect(tap, ear);
             return blocks;
           });
@@ -36,38 +38,33 @@ public sealed class VoiceTests(Chromium chromium)
         """;
 
     [Fact]
-    public async Task One_browser_plays_the_speech_of_another_also_after_a_server_is_killed_until_it_blocks_the_speaker()
+    public async Task One_browser_plays_the_voice_of_another_also_after_a_server_is_killed_until_it_blocks_the_speaker()
     {
         await using var mesh = await InProcessMesh.StartAsync(servers: 3, hasPlay: true);
-        var speech = await Speech.RecordAsync(
-            "said", "Keep to the path by the lake, and bring back as much copper as you can possibly carry before it gets dark");
-        var other = await Speech.RecordAsync(
-            "other", "Six crawlers have eaten my storage box, so I am going to build a taller house on top of that steep hill");
         using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(Listener, Walker.Password);
         await Spawn.At(-7, -2).SaveAsync(mesh, Listener);
-        await using var browser = await chromium.WithMicrophoneAsync(speech.Path);
-        await using var speaking = await PlayPage.OpenAsync(mesh, browser, Speaker, 480, 300);
+        await using var speaking = await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), Speaker, 480, 300);
         await using var listening = await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), Listener, 800, 600);
         var (speaker, page) = (speaking.Page, listening.Page);
         await new PlayPage(speaker).RestAsync();
         await new PlayPage(page).RestAsync();
         var server = await MoveAcrossBorderAsync(mesh, new PlayPage(speaker), new PlayPage(page));
         await page.Keyboard.PressAsync("h");
-        await page.EvaluateAsync(Tap);
-        Assert.Equal(0, (await ListenAsync(page)).Left.Max());
+        await page.EvaluateAsync(Tap, Melody.Notes);
+        Assert.True(await IsSilentAsync(page));
 
         await speaker.Keyboard.PressAsync("n");
         await Expect(speaker.Locator("#microphone")).ToHaveTextAsync("Microphone on");
         await Expect(page.Locator("#voices")).ToHaveTextAsync($"Speaking: {Speaker}");
-        var (left, right) = await RecogniseAsync(page, speech);
-        Assert.InRange(other.Likeness(right), -1, LikenessMin);
-        Assert.True(right.Sum() > 1.3 * left.Sum(), $"The speaker is to the right, but the ears get {left.Sum()} and {right.Sum()}.");
+        await RecogniseAsync(page);
+        var ears = await page.EvaluateAsync<double[]>("ears.map(blocks => blocks.reduce((sum, [loudness]) => sum + loudness, 0))");
+        Assert.True(ears[1] > 1.3 * ears[0], $"The speaker is to the right, but the ears get {ears[0]} and {ears[1]}.");
 
         await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
         await mesh.KillAsync(server);
         await Expect(speaker.Locator("#changes .failover").First).ToContainTextAsync($"{server} → ");
-        await RecogniseAsync(page, speech);
+        await RecogniseAsync(page);
 
         await page.Keyboard.PressAsync("p");
         await page.Locator("#players p", new() { HasText = Speaker }).GetByText("Block").ClickAsync();
@@ -75,23 +72,20 @@ public sealed class VoiceTests(Chromium chromium)
         await Expect(page.Locator("#voices")).ToBeEmptyAsync();
     }
 
-    private static async Task<(double[] Left, double[] Right)> ListenAsync(IPage page)
+    /// <summary>Listens for two seconds of the page's sound.</summary>
+    private static async Task<bool> IsSilentAsync(IPage page)
     {
-        await page.EvaluateAsync("ears.forEach(blocks => blocks.splice(0))");
-        await Wait.UntilAsync(() => page.EvaluateAsync<bool>($"ears.every(blocks => blocks.length >= {Speech.Blocks})"), "the page plays");
-        var ears = await page.EvaluateAsync<double[][]>($"ears.map(blocks => blocks.slice(0, {Speech.Blocks}))");
-        return (ears[0], ears[1]);
+        await ListenUntilAsync(page, "ears.every(blocks => blocks.length >= 100)", "the page plays");
+        return await page.EvaluateAsync<bool>("ears.flat().every(([loudness]) => loudness === 0)");
     }
 
-    private static async Task<bool> IsSilentAsync(IPage page) => (await ListenAsync(page)).Right.Max() == 0;
+    private static Task RecogniseAsync(IPage page) => ListenUntilAsync(
+        page, $"new Set(ears[1].map(([, note]) => note).filter(Boolean)).size === {Melody.Notes.Length}", "the page has played every note");
 
-    // A busy machine makes the sound stumble, so not every two seconds fit.
-    private static async Task<(double[] Left, double[] Right)> RecogniseAsync(IPage page, Speech speech)
+    private static async Task ListenUntilAsync(IPage page, string condition, string what)
     {
-        var heard = default((double[] Left, double[] Right));
-        await Wait.UntilAsync(
-            async () => speech.Likeness((heard = await ListenAsync(page)).Right) > LikenessMin, "the output contains the speech");
-        return heard;
+        await page.EvaluateAsync("ears.forEach(blocks => blocks.splice(0))");
+        await Wait.UntilAsync(() => page.EvaluateAsync<bool>(condition), what);
     }
 
     /// <summary>Puts the speaker to the listener's right, in a region of another server, and returns that server.</summary>

@@ -149,6 +149,31 @@ public sealed class PageTests(Chromium chromium) : IAsyncLifetime
         await Expect(Page.Locator("#name")).ToHaveTextAsync("second");
     }
 
+    [Fact]
+    public async Task The_frames_of_a_voice_play_back_to_back_and_a_burst_is_cut_short()
+    {
+        // The sound's clock stands at 1 s. A frame of only this header is 20 ms of Opus.
+        await Play.EnterAsync(Carrying());
+        await PressAsync("h");
+        await Page.EvaluateAsync("""
+            import('/voices.js').then(async ({ audio, takeVoice, takeVoiceStream }) => {
+              const { copyTo } = AudioData.prototype;
+              Object.assign(window, { decoded: 0, starts: [] });
+              AudioData.prototype.copyTo = function (...values) { decoded++; copyTo.apply(this, values); };
+              AudioBufferSourceNode.prototype.start = seconds => starts.push(Math.round(1000 * seconds));
+              Object.defineProperty(audio, 'currentTime', { value: 1 });
+              await audio.resume();
+              takeVoiceStream({ voice: { metres: 30 } });
+              for (let i = 0; i < 20; i++) takeVoice({ player: '1', name: 'anna', frame: btoa('\xf8') });
+            })
+            """);
+        await Wait.UntilAsync(() => Page.EvaluateAsync<bool>("decoded === 20"), "the frames are decoded");
+
+        var starts = await Page.EvaluateAsync<int[]>("starts");
+        Assert.Equal(starts.Select((_, frame) => 1040 + 20 * frame), starts);
+        Assert.InRange(starts[^1], 1280, 1300);
+    }
+
     private ILocator Button(string panel, string row, string label) => new PlayPage(Page).Button(panel, row, label);
 
     private async Task PressAsync(params string[] keys)
