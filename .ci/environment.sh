@@ -5,8 +5,8 @@ export CI=true DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TESTINGPLATFORM_TEL
 # The tests start many meshes, so all precompiled images pay off.
 export Precompile=true
 
-# MSBuild and the compiler would spend much of their time profiling themselves. The services and tests have this setting anyway.
-export DOTNET_TieredPGO=0
+# MSBuild and the compiler would spend much of their time profiling and remapping their own code. The services and tests have these settings anyway.
+export DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0
 
 # Aspire's orchestrator, Helm and Kubernetes are Go programs, which collect garbage less often with this.
 export GOGC=400

@@ -40,10 +40,10 @@ internal sealed class Database(NpgsqlConnectionStringBuilder settings)
         }
     }
 
-    /// <summary>For statements with parameters and transactions. The caller disposes of it.</summary>
+    /// <summary>For statements with parameters and transactions. It keeps its connections until the caller disposes of it.</summary>
     /// <remarks>The schema has only built-in types. Loading the others would take part of the first transaction's time limit.</remarks>
-    public NpgsqlDataSource Source() =>
-        new NpgsqlDataSourceBuilder(settings.ConnectionString).ConfigureTypeLoading(types => types.EnableTypeLoading(false)).Build();
+    public NpgsqlDataSource Source() => new NpgsqlDataSourceBuilder(settings.ConnectionString) { ConnectionStringBuilder = { Pooling = true } }
+        .ConfigureTypeLoading(types => types.EnableTypeLoading(false)).Build();
 
     /// <summary>The one that each server has, to make, rename and drop others.</summary>
     public Database Server => Beside("postgres");

@@ -9,7 +9,8 @@ namespace PlanetarySurvival.Integration.Tests.Browsers;
 /// <summary>The machine's browser, without a window, for all tests. Its microphone repeats <see cref="Melody"/>.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
-    private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+    // The headless shell needs a third less CPU time than the whole browser.
+    private static readonly string[] Names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
     private static readonly string? Program = Names.Select(name => SystemPart.Find(name)).FirstOrDefault(path => path is not null);
 
     private readonly SemaphoreSlim _starting = new(1);

@@ -24,6 +24,7 @@ public sealed class RestoredModerationTests(BackedUpWorld world) : IClassFixture
             TRUNCATE blocks, mutes, removal_orders, teleports, structure_events;
             INSERT INTO mutes VALUES (2, '2099-01-01', 'after')
             """);
+        littered.Source.Clear();
 
         var restored = await world.RestoreAsync(database, place, "--old-accounts");
 
@@ -43,6 +44,7 @@ public sealed class RestoredModerationTests(BackedUpWorld world) : IClassFixture
         await littered.ScalarAsync("INSERT INTO accounts (player, name, name_key, password) VALUES (3, 'Later', 'later', '')");
         await GrantAsync(1, "after");
         await GrantAsync(3, "orphan");
+        littered.Source.Clear();
 
         var restored = await world.RestoreAsync(database, place, "--old-accounts");
 

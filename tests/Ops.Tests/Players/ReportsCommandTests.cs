@@ -53,6 +53,7 @@ public sealed class ReportsCommandTests(BackedUpWorld worlds) : IClassFixture<Ba
         await world.ScalarAsync(AddCleo);
         await AddAsync(world, 2, Ben, Ada, now);
         await AddAsync(world, 3, Ada, Cleo, now);
+        world.Source.Clear();
 
         var restored = await worlds.RestoreAsync(database, place);
 

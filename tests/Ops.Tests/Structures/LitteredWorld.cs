@@ -26,7 +26,7 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
     private readonly Guid _incarnation = Guid.NewGuid();
     private ulong _checkpoint;
 
-    public NpgsqlDataSource Source { get; } = NpgsqlDataSource.Create(address);
+    public NpgsqlDataSource Source { get; } = NpgsqlDataSource.Create($"{address};Pooling=true");
 
     public static async Task<LitteredWorld> FillAsync(string address)
     {
