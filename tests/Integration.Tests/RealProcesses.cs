@@ -2,8 +2,7 @@ using PlanetarySurvival.Integration.Tests.Crashes;
 using Xunit.Sdk;
 using Xunit.v3;
 
-// A mesh in this process mostly waits for its players, so three share two cores.
-[assembly: Parallelization(Mode = ParallelMode.All, MaxThreads = 3)]
+[assembly: Parallelization(Mode = ParallelMode.All)]
 
 namespace PlanetarySurvival.Integration.Tests;
 

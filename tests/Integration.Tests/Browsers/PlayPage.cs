@@ -77,10 +77,7 @@ internal sealed class PlayPage(IPage page)
           .sort((a, b) => a.distanceTo(feet) - b.distanceTo(feet))[0]?.toArray() ?? []
         """);
 
-    public async Task<DrawnCrawler[]> CrawlersAsync() => JsonSerializer.Deserialize<DrawnCrawler[]>(await ReadAsync<string>("""
-        JSON.stringify([...bodies].filter(([, one]) => one.health).map(([Id, { health, position: { x, y, z } }]) =>
-          ({ Id, Health: health, X: x - centre.x, Y: y - centre.y, Z: z - centre.z })))
-        """))!;
+    public Task<int[]> CrawlerHealthsAsync() => ReadAsync<int[]>("[...bodies.values()].map(one => one.health).filter(Boolean)");
 
     /// <summary>Turns to the nearest crawler. True if the page showed one as the target before that.</summary>
     public Task<bool> AimAtCrawlerAsync() => AimAsync("health", "crawler");
@@ -106,9 +103,6 @@ internal sealed class PlayPage(IPage page)
         (({ visible, material, position, matrixWorld: { elements } }) => visible && material.color.g > material.color.r
           ? [...position.clone().sub(centre), ...elements.slice(0, 3), ...elements.slice(4, 7), ...elements.slice(8, 11)] : [])(scenery.preview)
         """);
-
-    /// <summary>Makes -z forward again.</summary>
-    public Task LookAheadAsync() => ReadAsync<double>("(turn(-rig.rotation.y, 0), 0)");
 
     /// <summary>Selects the slot of the belt that has this text.</summary>
     public async Task SelectAsync(string text)
@@ -190,5 +184,3 @@ internal sealed class PlayPage(IPage page)
 
     private Task<T> ReadAsync<T>(string expression, object? at = null) => page.EvaluateAsync<T>($"async at => {{ {Modules} return {expression}; }}", at);
 }
-
-internal sealed record DrawnCrawler(string Id, int Health, double X, double Y, double Z);

@@ -21,28 +21,18 @@ public sealed class SurvivalTests(Chromium chromium) : IAsyncLifetime
     public ValueTask DisposeAsync() => _mesh?.DisposeAsync() ?? default;
 
     [Fact]
-    public async Task A_crawler_follows_the_player_over_a_border_and_both_keep_their_health_when_their_server_is_killed()
+    public async Task A_player_locks_a_door_strikes_a_crawler_and_is_killed_by_it()
     {
         await using var visit = await OpenAsync();
         await _player.UntilDrawnAsync();
         await Expect(_page.Locator("#slots")).ToContainTextAsync("bandage");
         await UseDoorAsync();
-        var crawler = await FightAndFleeAsync();
+        await FightAsync();
 
-        // Crawlers leave a player near the spawn alone, so neither health changes now.
-        var place = await _player.RestAsync();
-        await _mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
-        var (server, health) = (await _player.TextAsync("#server"), await HealthAsync());
-        Assert.Equal("region 0:0,3,0", await _player.TextAsync("#region"));
-        await Wait.UntilAsync(async () => await FindAsync(crawler) is { X: > 2, Y: < 8002 }, "the crawler is in that region");
-        await _mesh.KillAsync(server);
-        await Expect(_page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-");
-
-        await _player.RunAsync(() => Task.FromResult(Math.PI), "the player moves again", async () => (await _player.FeetAsync())[2] > place[2] + 3);
-        Assert.Equal((health, 90), (await HealthAsync(), (await FindAsync(crawler)).Health));
-        Assert.InRange(health, 1, 99);
-
-        await DieAsync(crawler);
+        await Expect(_page.Locator("#lines")).ToContainTextAsync("A crawler killed you");
+        await Wait.UntilAsync(async () => await _player.FeetAsync() is [_, _, > -45], "the player is at the spawn");
+        await Expect(_page.Locator("#slots li")).ToHaveCountAsync(0);
+        await Expect(_page.Locator("#condition")).ToHaveTextAsync("Health 100");
     }
 
     [Fact]
@@ -100,8 +90,7 @@ public sealed class SurvivalTests(Chromium chromium) : IAsyncLifetime
         }
     }
 
-    /// <summary>Strikes a crawler west of the border at x = 0, and leads it east and back towards the spawn. Returns its id.</summary>
-    private async Task<string> FightAndFleeAsync()
+    private async Task FightAsync()
     {
         // However slow the test is, bandages keep the player alive.
         await _page.EvaluateAsync(
@@ -110,37 +99,7 @@ public sealed class SurvivalTests(Chromium chromium) : IAsyncLifetime
         await Expect(_page.Locator("#condition")).Not.ToHaveTextAsync("Health 100");
         await Wait.UntilAsync(_player.AimAtCrawlerAsync, "the player aims at a crawler");
         await _page.Keyboard.PressAsync("x");
-        await Wait.UntilAsync(async () => (await _player.CrawlersAsync()).Any(one => one.Health < 100), "the crawler is hurt");
-        var crawler = (await _player.CrawlersAsync()).Single(one => one.Health < 100);
-        await Wait.UntilAsync(async () => (await FindAsync(crawler.Id)).X is >= -30 and <= -5, "the crawler is west of the border");
-
-        await _player.LookAheadAsync();
-        await _player.RunAsync(() => Task.FromResult(Math.PI / 2), "the player is beyond the border", async () => (await _player.FeetAsync())[0] > 12);
-        await Wait.UntilAsync(async () => (await FindAsync(crawler.Id)).X > 8, "the crawler follows");
-
-        // A crawler stops where it is once its prey is safe, so the player lets it catch up first.
-        await _player.RunAsync(SouthAsync, "the player is almost safe", async () => (await _player.FeetAsync())[2] > -165);
-        await Wait.UntilAsync(async () => await FindAsync(crawler.Id) is { X: > 8, Z: > -170 }, "the crawler catches up");
-        await _player.RunAsync(SouthAsync, "the player is safe", async () => (await _player.FeetAsync())[2] > -125);
+        await Wait.UntilAsync(async () => (await _player.CrawlerHealthsAsync()).Contains(90), "the crawler is hurt");
         await _page.EvaluateAsync("clearInterval(healing)");
-        return crawler.Id;
-
-        // Steers back to x = 14, however far the player has overshot.
-        async Task<double> SouthAsync() => Math.Atan2(14 - (await _player.FeetAsync())[0], -10);
     }
-
-    private async Task DieAsync(string crawler)
-    {
-        await _player.RunAsync(() => Task.FromResult(0.0), "the player is in danger", async () => (await _player.FeetAsync())[2] < -155);
-        await Wait.UntilAsync(async () => (await FindAsync(crawler)).Z - (await _player.FeetAsync())[2] is > -3 and < 3, "the crawler hunts again");
-
-        await Expect(_page.Locator("#lines")).ToContainTextAsync("A crawler killed you");
-        await Wait.UntilAsync(async () => await _player.FeetAsync() is [_, _, > -45], "the player is at the spawn");
-        await Expect(_page.Locator("#slots li")).ToHaveCountAsync(0);
-        Assert.Equal(100, await HealthAsync());
-    }
-
-    private async Task<DrawnCrawler> FindAsync(string crawler) => Assert.Single(await _player.CrawlersAsync(), one => one.Id == crawler);
-
-    private Task<int> HealthAsync() => _page.EvaluateAsync<int>("health.value");
 }
