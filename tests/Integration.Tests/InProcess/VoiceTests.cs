@@ -34,6 +34,9 @@ public sealed class VoiceTests(Chromium chromium)
             ears.connect(tap, ear);
             return blocks;
           });
+
+          // The blocks of one ear can arrive seconds before those of the other.
+          window.heard = () => window.ears.map(blocks => blocks.slice(window.since, Math.min(...window.ears.map(all => all.length))));
         }
         """;
 
@@ -58,8 +61,6 @@ public sealed class VoiceTests(Chromium chromium)
         await Expect(speaker.Locator("#microphone")).ToHaveTextAsync("Microphone on");
         await Expect(page.Locator("#voices")).ToHaveTextAsync($"Speaking: {Speaker}");
         await RecogniseAsync(page);
-        var ears = await page.EvaluateAsync<double[]>("ears.map(blocks => blocks.reduce((sum, [loudness]) => sum + loudness, 0))");
-        Assert.True(ears[1] > 1.3 * ears[0], $"The speaker is to the right, but the ears get {ears[0]} and {ears[1]}.");
 
         await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
         await mesh.KillAsync(server);
@@ -75,16 +76,23 @@ public sealed class VoiceTests(Chromium chromium)
     /// <summary>Listens for two seconds of the page's sound.</summary>
     private static async Task<bool> IsSilentAsync(IPage page)
     {
-        await ListenUntilAsync(page, "ears.every(blocks => blocks.length >= 100)", "the page plays");
-        return await page.EvaluateAsync<bool>("ears.flat().every(([loudness]) => loudness === 0)");
+        await ListenUntilAsync(page, "heard()[0].length >= 100", "the page plays");
+        return await page.EvaluateAsync<bool>("heard().flat().every(([loudness]) => loudness === 0)");
     }
 
     private static Task RecogniseAsync(IPage page) => ListenUntilAsync(
-        page, $"new Set(ears[1].map(([, note]) => note).filter(Boolean)).size === {Melody.Notes.Length}", "the page has played every note");
+        page,
+        $$"""
+        () => {
+          const [left, right] = heard().map(blocks => blocks.reduce((sum, [loudness]) => sum + loudness, 0));
+          return right > 1.3 * left && new Set(heard()[1].map(([, note]) => note).filter(Boolean)).size === {{Melody.Notes.Length}};
+        }
+        """,
+        "the page has played every note, louder on the right");
 
     private static async Task ListenUntilAsync(IPage page, string condition, string what)
     {
-        await page.EvaluateAsync("ears.forEach(blocks => blocks.splice(0))");
+        await page.EvaluateAsync("window.since = Math.max(...ears.map(blocks => blocks.length))");
         await Wait.UntilAsync(() => page.EvaluateAsync<bool>(condition), what);
     }
 
