@@ -82,6 +82,20 @@ public sealed class GossipPortTests : IAsyncLifetime
         Assert.Contains($"127.0.0.1:{_ports[0]}", problem.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_host_that_is_disposed_of_without_a_stop_frees_its_port()
+    {
+        var view = await StartAsync(0);
+        await Wait.UntilAsync(() => Alive(view) == 1, "its thread runs");
+        var host = _hosts.Single();
+        _hosts.Clear();
+
+        host.Dispose();
+
+        var next = await StartAsync(0);
+        await Wait.UntilAsync(() => Alive(next) == 1, "another host runs on the port");
+    }
+
     private static int Alive(GossipView view) => view.Members.Values.Count(opinion => opinion.State == GossipState.Alive);
 
     private async Task<GossipView> StartAsync(int index, string secret = "a secret for tests only", int seeds = 2)

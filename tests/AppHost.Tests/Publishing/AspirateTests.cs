@@ -168,7 +168,7 @@ public sealed class AspirateTests : IDisposable
             "kubectl", "kustomize", "--load-restrictor", "LoadRestrictionsNone", Path.Combine(_folder, "deploy", "aspirate"))).All;
     }
 
-    /// <summary>Begins with the secret of release 1.3, which has no passwords. Returns its keys.</summary>
+    /// <summary>Begins with the secret of release 1.3, which has no passwords, and a gateway of an earlier release. Returns its keys.</summary>
     private async Task<Dictionary<string, string>> RunScriptTwiceAsync()
     {
         await using var plane = new ControlPlane();
@@ -186,6 +186,14 @@ public sealed class AspirateTests : IDisposable
             """);
         await ChildProcess.RunAsync(_folder, ["chmod", "+x", kubectl]);
 
+        string[] script =
+            ["env", $"KUBECONFIG={plane.AdminAccess}", $"PATH={_folder}:{Environment.GetEnvironmentVariable("PATH")}", "deploy/aspirate/apply"];
+        await plane.RunAsync("kubectl", "create", "deployment", "gateway", "--image=gateway", "--replicas=0");
+        await AssertRefusedAsync("of release 1.3 or earlier. Upgrade it to 2.0 first");
+        await plane.RunAsync("kubectl", "label", "deployment", "gateway", "planetary-survival/release=2");
+        await AssertRefusedAsync("of release 2.0, which cannot run beside 3.0");
+        await plane.RunAsync("kubectl", "delete", "deployment", "gateway");
+
         var (keys, claims) = await RunAsync();
         var again = await RunAsync();
         Assert.Equal(keys, again.Keys);
@@ -193,10 +201,17 @@ public sealed class AspirateTests : IDisposable
         Assert.Equal(("old", 48, 48), (keys["account-keys"], keys["database-password"].Length, keys["cache-password"].Length));
         return keys;
 
+        async Task AssertRefusedAsync(string reason)
+        {
+            await using var refused = ChildProcess.Start(_folder, script);
+            await refused.WaitForExitAsync(Wait.Limit);
+            Assert.Equal(1, refused.ExitCode);
+            Assert.Contains($"Nothing was changed. This mesh is {reason}", refused.Output, StringComparison.Ordinal);
+        }
+
         async Task<(Dictionary<string, string> Keys, HashSet<string> Claims)> RunAsync()
         {
-            var path = $"PATH={_folder}:{Environment.GetEnvironmentVariable("PATH")}";
-            await ChildProcess.RunAsync(_folder, ["env", $"KUBECONFIG={plane.AdminAccess}", path, "deploy/aspirate/apply"]);
+            await ChildProcess.RunAsync(_folder, script);
             var secret = await plane.Client.CoreV1.ReadNamespacedSecretAsync("mesh-secrets", "default");
             var volumes = await plane.Client.CoreV1.ListNamespacedPersistentVolumeClaimAsync("default");
             var texts = secret.Data.ToDictionary(key => key.Key, key => Encoding.ASCII.GetString(key.Value));
