@@ -29,7 +29,7 @@ internal sealed class Database(NpgsqlConnectionStringBuilder settings)
 
         try
         {
-            // No pool: a connection that is closed is gone, so that a database can be dropped.
+            // Only a Source has a pool, so that no connection outlives its use and a database can be dropped.
             var settings = DatabaseAddress.Parse(text);
             (settings.Pooling, settings.CommandTimeout) = (false, 0);
             return settings.Database is { Length: > 0 } ? new Database(settings) : throw Invalid($"it names no database. Expected {DatabaseAddress.Forms}");

@@ -20,7 +20,7 @@ public sealed class PlayTests(Chromium chromium) : IAsyncDisposable
     [Fact]
     public async Task A_newcomer_chats_crosses_a_border_builds_a_house_digs_crafts_a_spear_and_keeps_all_when_its_server_is_killed()
     {
-        var browser = await chromium.GetAsync();
+        await using var browser = await chromium.LaunchFullAsync();
         await _mesh.InitializeAsync();
         await _mesh.UntilSettledAsync();
         AssertLinkedInDashboard();

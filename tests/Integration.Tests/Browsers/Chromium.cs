@@ -9,9 +9,11 @@ namespace PlanetarySurvival.Integration.Tests.Browsers;
 /// <summary>The machine's browser, without a window, for all tests. Its microphone repeats <see cref="Melody"/>.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
-    // The headless shell needs a third less CPU time than the whole browser.
-    private static readonly string[] Names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-    private static readonly string? Program = Names.Select(name => SystemPart.Find(name)).FirstOrDefault(path => path is not null);
+    private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+    private static readonly string? FullProgram = Names.Select(name => SystemPart.Find(name)).FirstOrDefault(path => path is not null);
+
+    // The headless shell needs a third less CPU time.
+    private static readonly string? Program = SystemPart.Find("chromium-headless-shell") ?? FullProgram;
 
     private readonly SemaphoreSlim _starting = new(1);
     private IPlaywright? _playwright;
@@ -27,13 +29,16 @@ public sealed class Chromium : IAsyncLifetime
 
         try
         {
-            return _browser ??= await LaunchAsync();
+            return _browser ??= await LaunchAsync(Program);
         }
         finally
         {
             _starting.Release();
         }
     }
+
+    /// <summary>Starts the full browser, for a test that locks the pointer: the headless shell then takes all cores. The caller ends it.</summary>
+    public Task<IBrowser> LaunchFullAsync() => LaunchAsync(FullProgram);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -45,15 +50,15 @@ public sealed class Chromium : IAsyncLifetime
         _starting.Dispose();
     }
 
-    private async Task<IBrowser> LaunchAsync()
+    private async Task<IBrowser> LaunchAsync(string? program)
     {
-        SystemPart.Require(Program is not null, "chromium");
+        SystemPart.Require(program is not null, "chromium");
         var recording = Path.Combine(AppContext.BaseDirectory, "microphone.wav");
         Melody.Save(recording);
         _playwright ??= await Playwright.CreateAsync();
         return await _playwright.Chromium.LaunchAsync(new()
         {
-            ExecutablePath = Program,
+            ExecutablePath = program,
             Args =
             [
                 "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage",

@@ -19,11 +19,12 @@ internal static class Melody
                from sample in Enumerable.Range(0, SamplesPerNote)
                select (short)(10_000 * double.SinPi((double)sample / SamplesPerNote) * double.SinPi(2.0 * note * sample / SampleRate)),
         ];
+        const int formatBytes = 16, pcmAndOneChannel = 0x0001_0001, twoBytesAnd16Bits = 0x0010_0002;
         var bytes = 2 * samples.Length;
         File.WriteAllBytes(path,
         [
             .. "RIFF"u8, .. MemoryMarshal.AsBytes([36 + bytes]), .. "WAVEfmt "u8,
-            .. MemoryMarshal.AsBytes([16, 0x0001_0001, SampleRate, 2 * SampleRate, 0x0010_0002]),
+            .. MemoryMarshal.AsBytes([formatBytes, pcmAndOneChannel, SampleRate, 2 * SampleRate, twoBytesAnd16Bits]),
             .. "data"u8, .. MemoryMarshal.AsBytes([bytes]), .. MemoryMarshal.AsBytes(samples.AsSpan()),
         ]);
     }

@@ -149,14 +149,6 @@ internal sealed class PlayPage(IPage page)
     /// <summary>Captures the mouse with a click and looks at the feet.</summary>
     public async Task LookDownAsync()
     {
-        // With a real pointer lock, the headless shell sends itself mouse events without end, which takes all cores.
-        await page.EvaluateAsync("""
-            () => {
-              const lock = value => Object.defineProperty(document, 'pointerLockElement', { value, configurable: true });
-              view.requestPointerLock = () => lock(view);
-              document.exitPointerLock = () => lock(null);
-            }
-            """);
         await page.Mouse.ClickAsync(320, 250);
         await Wait.UntilAsync(() => ReadAsync<bool>("document.pointerLockElement !== null"), "the mouse is captured");
         await page.Keyboard.DownAsync("ArrowDown");

@@ -26,6 +26,7 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
     private readonly Guid _incarnation = Guid.NewGuid();
     private ulong _checkpoint;
 
+    /// <summary>Clear its pool before a restore, which refuses a database with open connections.</summary>
     public NpgsqlDataSource Source { get; } = NpgsqlDataSource.Create($"{address};Pooling=true");
 
     public static async Task<LitteredWorld> FillAsync(string address)
