@@ -85,15 +85,15 @@ public sealed class GossipPortTests : IAsyncLifetime
     [Fact]
     public async Task A_host_that_is_disposed_of_without_a_stop_frees_its_port()
     {
-        var view = await StartAsync(0);
-        await Wait.UntilAsync(() => Alive(view) == 1, "its thread runs");
-        var host = _hosts.Single();
-        _hosts.Clear();
-
-        host.Dispose();
-
-        var next = await StartAsync(0);
-        await Wait.UntilAsync(() => Alive(next) == 1, "another host runs on the port");
+        // The disposal races with the host's thread, so one round shows little.
+        for (var round = 0; round < 30; round++)
+        {
+            var view = await StartAsync(0);
+            await Wait.UntilAsync(() => Alive(view) == 1, "its thread runs");
+            var host = _hosts.Single();
+            _hosts.Clear();
+            host.Dispose();
+        }
     }
 
     private static int Alive(GossipView view) => view.Members.Values.Count(opinion => opinion.State == GossipState.Alive);
