@@ -56,13 +56,13 @@ internal sealed class MigrationRun(NpgsqlDataSource database, string program, IR
             connection, "INSERT INTO schema_lock (program) VALUES ($1) ON CONFLICT (program) DO NOTHING", [program], cancellation);
     }
 
-    // The lock is a row held by a transaction that does nothing else, so it ends with the process that holds it. On CockroachDB such a
-    // lock may be lost when its range moves; statements are idempotent, so that two processes at once then do no harm.
+    // The lock is a row held by a transaction that does nothing else, so it ends with the process that holds it. It is a write,
+    // because CockroachDB may ignore or lose the lock of a SELECT FOR UPDATE, and concurrent changes of one table's schema fail there.
     private async Task<IReadOnlyList<string>> ApplyUnderLockAsync(CancellationToken cancellation)
     {
         await using var holder = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await holder.BeginTransactionAsync(IsolationLevel.Serializable, cancellation);
-        await ExecuteAsync(holder, "SELECT program FROM schema_lock WHERE program = $1 FOR UPDATE", [program], cancellation);
+        await ExecuteAsync(holder, "UPDATE schema_lock SET program = program WHERE program = $1", [program], cancellation);
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var applied = await ReadAppliedAsync(connection, cancellation);
@@ -78,7 +78,8 @@ internal sealed class MigrationRun(NpgsqlDataSource database, string program, IR
                 [program, migration.Number, migration.Name], cancellation);
         }
 
-        await transaction.CommitAsync(cancellation);
+        // After a commit, those who wait for the lock would fail with a conflict.
+        await transaction.RollbackAsync(cancellation);
         return [.. missing.Select(migration => migration.Name)];
     }
 
