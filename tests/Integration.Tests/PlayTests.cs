@@ -43,6 +43,8 @@ public sealed class PlayTests(Chromium chromium) : IAsyncDisposable
         await house.GoToHollowAsync();
         await CraftSpearAsync(page, player);
 
+        // Otherwise the region could migrate just before its server is killed.
+        await _mesh.OpsAsync("balancing", "pause");
         await house.GoToHillAsync();
         await Expect(page.Locator("#region")).ToHaveTextAsync(home);
         await page.EvaluateAsync("import('/keyboard.js').then(({ turn }) => turn(0, 1))");
@@ -76,6 +78,7 @@ public sealed class PlayTests(Chromium chromium) : IAsyncDisposable
         var after = await _mesh.UntilAsync(now => now.Players == 2 && now.Disconnects == replicated.Disconnects + 2, "two lost sessions are counted");
 
         // The server comes back and is given a region, which costs no session.
+        await _mesh.OpsAsync("balancing", "resume");
         await _mesh.UntilHealthyAgainAsync(server, killed);
         await _mesh.UntilAsync(now => now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
         await survivor.SettleAsync();

@@ -32,9 +32,8 @@ public sealed class CoordinatorLossTests
         await mesh.UntilAsync(now => now.Players == 1, "a player");
 
         // A migration that has begun needs a leader to end (docs/leases.md).
-        await mesh.OpsAsync("balancing", "pause");
+        await mesh.PauseBalancingAsync();
         using var coordinator = mesh.CreateHttpClient("mesh-coordinator-0");
-        await MeshMap.UntilAsync([coordinator], map => map.IsSettled, Wait.Limit);
         await mesh.KillAsync("mesh-coordinator-0");
 
         // The leader's last lease covers 270 inputs at most.

@@ -4,6 +4,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Npgsql;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Integration.Tests.Crashes;
 using PlanetarySurvival.Ops;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.ServiceDefaults;
@@ -98,6 +99,14 @@ internal sealed class InProcessMesh : ITestMesh, IAsyncDisposable
         foreach (var part in Parts.Where(part => losesDisks && part != _gateway))
             Directory.Delete(Path.Combine(Folder, part.Name), recursive: true);
         await StartAllAsync();
+    }
+
+    /// <summary>From its return on, regions stay where they are unless a server fails. The first coordinator must lead.</summary>
+    public async Task PauseBalancingAsync()
+    {
+        await this.OpsAsync("balancing", "pause");
+        using var coordinator = CreateHttpClient(_coordinators[0].Name);
+        await MeshMap.UntilAsync([coordinator], map => map.IsSettled, Wait.Limit);
     }
 
     public Task UntilReadyAsync() => Wait.UntilAsync(() => Probe.IsReadyAsync(Gateway, "/ready"), "the gateway is ready");

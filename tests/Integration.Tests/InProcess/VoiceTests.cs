@@ -44,6 +44,9 @@ public sealed class VoiceTests(Chromium chromium)
     public async Task One_browser_plays_the_voice_of_another_also_after_a_server_is_killed_until_it_blocks_the_speaker()
     {
         await using var mesh = await InProcessMesh.StartAsync(servers: 3, hasPlay: true);
+
+        // Otherwise the speaker's region could migrate before its server is killed.
+        await mesh.PauseBalancingAsync();
         using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(Listener, Walker.Password);
         await Spawn.At(-7, -2).SaveAsync(mesh, Listener);
