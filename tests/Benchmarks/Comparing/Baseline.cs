@@ -18,6 +18,14 @@ internal static class Baseline
     /// <summary>A lag or a gap in ms, which comes in steps of a snapshot.</summary>
     private static readonly Noise Lag = new(25, Absolute: 22);
 
+    /// <summary>The baseline's <c>native</c> would first build the C library of release 1.3, which needs .NET 10. It gets its own instead.</summary>
+    public static void Prepare(string folder)
+    {
+        var earlier = new DirectoryInfo(Path.Combine(Directory.CreateDirectory(Path.Combine(folder, "artifacts")).FullName, "native-3d4dd7ab"));
+        if (!earlier.Exists && earlier.LinkTarget is null)
+            earlier.CreateAsSymbolicLink(Path.Combine("engines", "c"));
+    }
+
     /// <summary>The baseline's command for a benchmark, and the costs; null if there are none.</summary>
     /// <param name="benchmark">This build's command.</param>
     /// <param name="folder">The baseline's checkout. Some of its benchmarks need another build to run beside, and are given their own.</param>
