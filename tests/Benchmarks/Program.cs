@@ -85,7 +85,7 @@ static int Help()
 
         start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
         reload [rounds]    seconds from saving a rule in the template's game until the world runs it (3 rounds, three minutes)
-        logins             password logins a second, with eight clients (30 s)
+        logins             password logins a second, with eight clients (a minute)
         capacity [players servers [seconds]] [survival]
                            CPU, memory, download, errors and lag of five or more relayed players with 50 in view, beside bare UDP sockets
                            and LiteNetLib (200 players, 1 server, 60 s, without the game)

@@ -9,17 +9,22 @@ internal static class LoginFigures
     private const int Clients = 8;
     private const int Rounds = 3;
 
+    /// <summary>Until the services have compiled their hot methods, they leave the hashing threads a fraction of the cores.</summary>
+    private const int WarmUpRounds = 8;
+
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(3);
 
     public static async Task<int> RunAsync()
     {
         await using var mesh = await RunningMesh.StartAsync();
+        for (var round = 0; round < WarmUpRounds; round++)
+            await MeasureRoundAsync(mesh);
         for (var round = 0; round < Rounds; round++)
-            await PrintRoundAsync(mesh);
+            Console.WriteLine(await MeasureRoundAsync(mesh));
         return 0;
     }
 
-    private static async Task PrintRoundAsync(RunningMesh mesh)
+    private static async Task<string> MeasureRoundAsync(RunningMesh mesh)
     {
         using var gateway = mesh.App.CreateHttpClient("gateway", "http");
         var accounts = Enumerable.Range(0, Clients).Select(_ => new Account($"p{Guid.NewGuid():n}"[..12], "a long password")).ToArray();
@@ -36,8 +41,8 @@ internal static class LoginFigures
         }));
         var used = mesh.ProcessorTime("gateway") - before;
         var (perSecond, hash) = (count / since.Elapsed.TotalSeconds, 1000 * (Hashing() - hashingBefore) / count);
-        Console.WriteLine(FormattableString.Invariant(
-            $"{perSecond:0.0} logins a second, {count / used.TotalSeconds:0.0} for each core; {hash:0.0} ms for a hash"));
+        return FormattableString.Invariant(
+            $"{perSecond:0.0} logins a second, {count / used.TotalSeconds:0.0} for each core; {hash:0.0} ms for a hash");
 
         double Hashing() => mesh.Threads("gateway").Where(thread => thread.Name == "passwords").Sum(thread => thread.Seconds);
 
