@@ -19,7 +19,7 @@ internal static class Baseline
     private static readonly Noise Lag = new(25, Absolute: 22);
 
     /// <summary>The baseline's <c>native</c> would first build the C library of release 1.3, which needs .NET 10. It gets its own instead.</summary>
-    public static void Prepare(string folder)
+    public static void LinkOwnNativeLibrary(string folder)
     {
         var earlier = new DirectoryInfo(Path.Combine(Directory.CreateDirectory(Path.Combine(folder, "artifacts")).FullName, "native-3d4dd7ab"));
         if (!earlier.Exists && earlier.LinkTarget is null)

@@ -25,7 +25,9 @@ internal static class Comparison
         if (!Checkout.HasBuilt(checkout, [Project]))
             return 1;
 
-        Baseline.Prepare(checkout);
+        if (benchmark.Contains("native"))
+            Baseline.LinkOwnNativeLibrary(checkout);
+
         HashSet<string>? grown = null;
         for (var round = 1; round <= RoundsMax && grown is not { Count: 0 }; round++)
         {
